@@ -60,7 +60,9 @@ function compiled(commit) {
   process.stderr.write(`installing and compiling ${hash.slice(0, 10)} in ${folder}\n`);
   if (!existsSync(folder)) run('git', ['clone', '--quiet', '--shared', '--no-checkout', root, folder]);
   run('git', ['checkout', '--quiet', hash], folder);
-  run('npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error'], folder);
+  // Benchmarks need no native packages, and some commits are not compiled when they are installed.
+  run('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'], folder);
+  run('npm', ['run', '--silent', 'build'], folder);
   return folder;
 }
 
