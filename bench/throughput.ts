@@ -7,10 +7,11 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { measure } from 'mitata';
 import { EventQueue } from '../src/base/event-queue.ts';
+import type { Case } from '../src/run/case-type.ts';
 import { run } from '../src/run/run.ts';
 import { raftSystem } from '../src/systems/raft/system.ts';
 import { calmCase, chaosCase, restartingCase } from './support/plans.ts';
-import { countCase, runBare } from './support/run-bare.ts';
+import { countCase, withoutCheckers } from './support/run-bare.ts';
 
 const WARM_UP_SEEDS = 150;
 const SEEDS = 400;
@@ -26,14 +27,17 @@ restarts();
 
 async function chaos(): Promise<void> {
   for (let seed = 1; seed <= WARM_UP_SEEDS; seed++) run(chaosCase(seed), raftSystem);
-  const checked = median(() => perEvent((seed) => run(chaosCase(seed), raftSystem).events));
-  const bare = median(() => perEvent((seed) => runBare(chaosCase(seed))));
+  const cases = seeds(SEEDS).map(chaosCase);
+  const checked = median(() => perEvent(cases.map((testCase) => () => run(testCase, raftSystem).events)));
+  const bareRuns = cases.map(withoutCheckers);
+  const bare = median(() => perEvent(bareRuns));
   const depth = mean(seeds(20).map((seed) => countCase(chaosCase(seed)).meanDepth));
   const queue = await pushAndPop(Math.round(depth));
-  const events = seeds(SEEDS).map((seed) => run(chaosCase(seed), raftSystem).events).sort((a, b) => a - b);
+  const events = cases.map((testCase) => run(testCase, raftSystem).events).sort((a, b) => a - b);
 
   print('the default profile, five nodes, one thread, all checkers on');
   print(`  ${rate(checked)} events/s (${checked.toFixed(0)} ns an event), without checkers ${rate(bare)}`);
+  print(`  observing and checking: ${(checked - bare).toFixed(0)} ns an event`);
   print(`  a bare push and pop at the mean depth of ${depth.toFixed(0)}: ${queue.toFixed(0)} ns, so an event costs `
     + `${(checked / queue).toFixed(1)} times that`);
   print(`  events in a run: median ${events[SEEDS >> 1] ?? 0}, longest ${events[SEEDS - 1] ?? 0}`);
@@ -42,15 +46,16 @@ async function chaos(): Promise<void> {
 function calm(): void {
   const etcd = etcdRate();
   for (const checkers of [true, false]) {
-    const go = (seconds: number, requests: number): number => {
-      const testCase = calmCase(seconds, requests);
-      const start = performance.now();
-      if (checkers) run(testCase, raftSystem);
-      else runBare(testCase);
-      return (performance.now() - start) / 1000;
+    const secondsOf = (testCase: Case): number => {
+      const go = checkers ? () => run(testCase, raftSystem) : withoutCheckers(testCase);
+      return median(() => {
+        const start = performance.now();
+        go();
+        return (performance.now() - start) / 1000;
+      });
     };
-    const idleSeconds = median(() => go(IDLE_SECONDS, 0));
-    const loadedSeconds = median(() => go(LOADED_SECONDS, 100));
+    const idleSeconds = secondsOf(calmCase(IDLE_SECONDS, 0));
+    const loadedSeconds = secondsOf(calmCase(LOADED_SECONDS, 100));
     const { messages } = countCase(calmCase(LOADED_SECONDS, 100));
     print(`a calm cluster of five, checkers ${checkers ? 'on' : 'off'}`);
     print(`  idle: ${whole(IDLE_SECONDS / idleSeconds)} virtual seconds a second`);
@@ -86,11 +91,11 @@ function restarts(): void {
   }
 }
 
-/** Returns the average time per event over all seeds, in nanoseconds. */
-function perEvent(events: (seed: number) => number): number {
+/** Returns the average time per event over all runs, in nanoseconds. Each run returns its number of events. */
+function perEvent(runs: readonly (() => number)[]): number {
   let total = 0;
   const start = performance.now();
-  for (const seed of seeds(SEEDS)) total += events(seed);
+  for (const go of runs) total += go();
   return ((performance.now() - start) * 1e6) / total;
 }
 
