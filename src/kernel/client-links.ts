@@ -36,7 +36,7 @@ export class ClientLinks {
 
   /** From now on, nothing is lost or duplicated at random. */
   calm(): void {
-    this.odds = { ...this.odds, lossPpm: 0, duplicatePpm: 0 };
+    this.odds = { latency: this.odds.latency, lossPpm: 0, duplicatePpm: 0 };
   }
 
   /** A number for a request of an operator or a script, which no client waits for. */

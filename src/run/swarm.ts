@@ -41,7 +41,8 @@ export function drawCase(
 
 /** Returns a case with this plan in which every decision is drawn from the seed. */
 export function caseOf(plan: Plan, stopAt: StopAt): Case {
-  return { ...UNDECIDED, plan, stopAt };
+  const { formatVersion, choices, maxEvents } = UNDECIDED;
+  return { formatVersion, programVersion, choices, maxEvents, plan, stopAt };
 }
 
 /** A case without its plan and `stopAt`, in which every decision is drawn from the seed. */
@@ -105,10 +106,7 @@ function composePlan(system: System, profile: Profile, seed: number, options: Sw
     ...(mutant === undefined ? {} : { mutant }),
     nodes,
     settings,
-    network: {
-      ...drawNetwork(stream('network'), pace, kinds, reactionUs),
-      ...(system.protocol.isBulk === undefined ? {} : { bulkBandwidth: drawBulkBandwidth(stream('bulk')) }),
-    },
+    network: drawNetwork(stream('network'), pace, kinds, reactionUs, system.protocol.isBulk === undefined ? null : stream('bulk')),
     disk: drawDisk(stream('disk'), pace, kinds),
     clocks: { driftPpm: kinds.has('drift') ? drawDrift(stream('drift'), nodes) : {} },
     workload: drawWorkload(stream, swarm, kinds, { nodes, size, settings: parsed.value, pace, reactionUs }),
@@ -171,8 +169,9 @@ const ONE_WAY_US = [500, 1_000, 2_000, 5_000, 10_000];
 /** Some syncs take as long as several network hops, so that a crash can lose writes. */
 const SYNC_US = [200, 1_000, 5_000, 10_000, 20_000];
 
+/** `bulk` is null if the protocol has no bulk messages. */
 function drawNetwork(
-  stream: Stream, pace: WorldPace, kinds: ReadonlySet<FaultKind>, reactionUs: Micros,
+  stream: Stream, pace: WorldPace, kinds: ReadonlySet<FaultKind>, reactionUs: Micros, bulk: Stream | null,
 ): NetworkSettings {
   const tailPpm = stream.pick([5_000, 20_000, 100_000]);
   const lossPpm = stream.pick([2_000, 20_000, 80_000]);
@@ -185,6 +184,7 @@ function drawNetwork(
     fifo: stream.chance(500_000),
     bandwidth: stream.chance(100_000) ? 2_000_000 : 0,
     held: false,
+    ...(bulk === null ? {} : { bulkBandwidth: drawBulkBandwidth(bulk) }),
   };
 }
 

@@ -24,9 +24,9 @@ export function drawChaos(
   const drawnUs = stream.between(least, most) * scene.reactionUs;
   const isShort = stream.chance(SHORT_RUNS_PPM) && !alwaysLong && givenUs === undefined;
   const chaosUs = Math.max(1, givenUs ?? drawnUs);
-  const timed = drawTimedFaults(streamOf, { ...scene, chaosUs });
+  const timed = drawTimedFaults(streamOf, { chaosUs, ...scene });
   if (!isShort) return { chaosUs, timed };
-  return { chaosUs: Math.ceil(chaosUs / 2), timed: timed.map((fault) => ({ ...fault, at: Math.floor(fault.at / 2) })) };
+  return { chaosUs: Math.ceil(chaosUs / 2), timed: timed.map(({ at, ...action }) => ({ at: Math.floor(at / 2), ...action })) };
 }
 
 /** Each kind has its own stream, so that turning one off does not change the others. */

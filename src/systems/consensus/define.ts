@@ -35,7 +35,7 @@ export function defineConsensusSystem<V extends Vocabulary>(definition: Consensu
   const checkers = checkersOf(contract);
   const system: System<V> = {
     ...definition,
-    inspect: (settings, moment) => inspected(inspect(contract, definition.timing(settings), moment), (goal) => definition.canReach?.(goal) ?? true),
+    inspect: (settings, moment) => inspected(inspect(contract, definition.timing(settings), moment), definition),
     checkers: checkers.filter(({ missing }) => missing.length === 0),
     checkersOff: checkers.filter(({ missing }) => missing.length > 0),
     cover: (moment, inspection) => cover(contract, moment, inspection),
@@ -60,10 +60,13 @@ function withLog<V extends Vocabulary>(teller: ChangeTeller, logged: (state: V['
   };
 }
 
-function inspected({ observer, violations, unknowns, goals, measures, listen }: ConsensusInspection, canReach: (goal: string) => boolean): Inspection {
+function inspected(
+  { observer, violations, unknowns, goals, measures, listen }: ConsensusInspection, system: Pick<ConsensusSystem<Vocabulary>, 'canReach'>,
+): Inspection {
   return {
     observer, violations, unknowns, measures, listen,
-    goals: () => Object.fromEntries(Object.entries(goals()).filter(([goal]) => canReach(goal))),
+    goals: system.canReach === undefined ? goals
+      : () => Object.fromEntries(Object.entries(goals()).filter(([goal]) => system.canReach?.(goal))),
   };
 }
 

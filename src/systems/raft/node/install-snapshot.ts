@@ -14,7 +14,7 @@ import type { LogIndex } from './position.ts';
 import { appendEntries, noRound } from './replication.ts';
 import type { Rules } from './rules.ts';
 import { replicateTo, sendChunk } from './send-snapshot.ts';
-import type { Snapshot, SnapshotHeader } from './snapshot.ts';
+import { createSnapshot, type Snapshot, type SnapshotHeader } from './snapshot.ts';
 import type { RaftState, Reception } from './state.ts';
 import { followLeader } from './terms.ts';
 
@@ -26,7 +26,7 @@ export function handleInstallSnapshotRequest(
 ): void {
   const { header, offset } = request;
   if (!rules.acceptsAppendEntries(state.currentTerm, request)) {
-    effects.push(replyOnceDurable(nothing, from, { ...answer(state, request, 0, 0), round: noRound }));
+    effects.push(replyOnceDurable(nothing, from, answer(state, request, 0, 0, noRound)));
     return;
   }
   if (!rules.followsLeader(state)) return;
@@ -43,7 +43,7 @@ export function handleInstallSnapshotRequest(
     effects.push(replyOnceDurable(nothing, from, answer(state, request, received, 0)));
     return;
   }
-  const snapshot = { ...header, pieces: reception.pieces };
+  const snapshot = createSnapshot(header, reception.pieces);
   install(rules, state, snapshot);
   const written = [{ type: 'snapshot', snapshot } as const, checkpoint(state, snapshot)];
   effects.push(replyOnceDurable(written, from, answer(state, request, received, header.index)));
@@ -71,8 +71,9 @@ function install(rules: Rules, state: RaftState, snapshot: Snapshot): void {
 }
 
 function answer(
-  state: RaftState, { header, offset, round }: InstallSnapshot, received: number, matchIndex: LogIndex,
+  state: RaftState, request: InstallSnapshot, received: number, matchIndex: LogIndex, round = request.round,
 ): InstallSnapshotReply {
+  const { header, offset } = request;
   return {
     type: 'installSnapshotReply', term: state.currentTerm, index: header.index, offset, received, matchIndex, round,
   };

@@ -7,7 +7,7 @@ import { assert } from '../../../base/assert.ts';
 import type { NodeId } from '../../../protocol.ts';
 import { type Effects, send } from './effects.ts';
 import type { Rules } from './rules.ts';
-import { type Piece, pieceBytes } from './snapshot.ts';
+import { headerOf, type Piece, pieceBytes } from './snapshot.ts';
 import type { Progress, RaftState, Transmission } from './state.ts';
 
 /** Starts to send a snapshot to this follower, or resends the last chunk if it must be lost. */
@@ -26,11 +26,10 @@ export function sendSnapshot(rules: Rules, state: RaftState, follower: Progress,
 
 export function sendChunk(state: RaftState, to: NodeId, transmission: Transmission, effects: Effects): void {
   transmission.sentUs = state.nowUs;
-  const { pieces, ...header } = transmission.snapshot;
-  const { received: offset } = transmission;
+  const { snapshot, received: offset } = transmission;
   effects.push(send(to, {
-    type: 'installSnapshot', term: state.currentTerm, leader: state.id, header, offset,
-    pieces: chunkOf(pieces, offset, state.settings.snapshotChunkBytes), round: state.round,
+    type: 'installSnapshot', term: state.currentTerm, leader: state.id, header: headerOf(snapshot), offset,
+    pieces: chunkOf(snapshot.pieces, offset, state.settings.snapshotChunkBytes), round: state.round,
   }));
 }
 

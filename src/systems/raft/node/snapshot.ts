@@ -50,6 +50,17 @@ export interface Snapshot extends SnapshotHeader {
   readonly pieces: readonly Piece[];
 }
 
+/** Spreading the header would give each snapshot another layout in memory, which makes all code that reads it slow. */
+export function createSnapshot(header: SnapshotHeader, pieces: readonly Piece[]): Snapshot {
+  const { index, term, timeUs, configuration, configurationIndex, stateHash, pieceCount } = header;
+  return { index, term, timeUs, configuration, configurationIndex, stateHash, pieceCount, pieces };
+}
+
+export function headerOf(snapshot: Snapshot): SnapshotHeader {
+  const { index, term, timeUs, configuration, configurationIndex, stateHash, pieceCount } = snapshot;
+  return { index, term, timeUs, configuration, configurationIndex, stateHash, pieceCount };
+}
+
 /** A 32-bit hash that distinguishes this snapshot from others. The state is included through `stateHash`. */
 export function hashSnapshot(header: SnapshotHeader): number {
   const { index, term, timeUs, configuration, configurationIndex, stateHash, pieceCount } = header;
