@@ -187,6 +187,8 @@ async function within<Task, Result>(threads: Workers<Task, TaskResult<Result>>, 
   if (abandoned.aborted) giveUp();
   try {
     return await threads.run(task, { name, signal: abort.signal });
+  } catch (error) {
+    throw abort.signal.aborted && !abandoned.aborted ? new Error(`it did not end within ${limitMs / 1000} seconds`) : error;
   } finally {
     clearTimeout(timer);
     abandoned.removeEventListener('abort', giveUp);
