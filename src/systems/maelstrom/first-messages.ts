@@ -1,8 +1,12 @@
-/** The first messages that a node receives. It must answer each of them before it receives anything else. */
+/**
+ * The first messages that a node receives, and what it may receive before it has answered them. In Maelstrom, clients begin when all
+ * nodes have started, so programs do not expect requests of clients earlier, nor messages that these cause. Such lines are held back.
+ * But a node may need replies to start, and other nodes may need its replies to start.
+ */
 import { type Mistake, quoted } from './mistake.ts';
 import { nodeName, TESTER } from './names.ts';
-import { lineOf, typeIn } from './protocol-message.ts';
-import type { JsonObject, MaelstromSettings } from './vocabulary.ts';
+import { lineOf, readMessage, typeIn } from './protocol-message.ts';
+import type { JsonObject, MaelstromSettings, NodeMessage } from './vocabulary.ts';
 import { topologyOf } from './topology.ts';
 import type { NodeId } from '../../protocol.ts';
 
@@ -30,11 +34,16 @@ export class FirstMessages {
     return this.open.slice(0, 1).map(({ line }) => line);
   }
 
-  /** Returns the lines that the program can receive now: this one, or none. */
-  admit(line: string): readonly string[] {
+  /** Returns the lines that the program can receive now: this request of a client, or none. */
+  admitRequest(line: string): readonly string[] {
     if (this.open.length === 0) return [line];
     this.held.push(line);
     return [];
+  }
+
+  /** The same for a message of a node or a service. */
+  admitMessage({ text, isSenderStarting = false }: NodeMessage): readonly string[] {
+    return this.open.length === 0 || isSenderStarting || isReply(text) ? [text] : this.admitRequest(text);
   }
 
   /** The program has answered a message. Returns the next lines for it, or what is wrong with the answer. */
@@ -47,6 +56,11 @@ export class FirstMessages {
     this.open.shift();
     return next === undefined ? this.held.splice(0) : [next.line];
   }
+}
+
+function isReply(line: string): boolean {
+  const message = readMessage(line);
+  return !('clause' in message) && (message.body['in_reply_to'] ?? null) !== null;
 }
 
 function bodies({ workloadName, topology }: MaelstromSettings, node: string, nodes: readonly string[]): readonly JsonObject[] {

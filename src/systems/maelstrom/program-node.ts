@@ -146,10 +146,11 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
 
   private handle(event: MaelstromEvent): void {
     switch (event.type) {
-      case 'message': this.receive(event.message.text); break;
+      case 'message': this.next.push(...this.first.admitMessage(event.message)); break;
       case 'request': {
         const { client, body } = event.command;
-        this.receive(lineOf(event.request, clientName(client), nodeName(this.id), { ...body, msg_id: event.request + FIRST_REQUEST_ID }));
+        const line = lineOf(event.request, clientName(client), nodeName(this.id), { ...body, msg_id: event.request + FIRST_REQUEST_ID });
+        this.next.push(...this.first.admitRequest(line));
         break;
       }
       case 'timer':
@@ -163,7 +164,7 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
         break;
       case 'resumed': {
         const { signal } = event;
-        if (signal.type === 'local') this.receive(signal.text);
+        if (signal.type === 'local') this.next.push(signal.text);
         else if (signal.type === 'synced') this.synced(signal.sync);
       }
     }
@@ -189,10 +190,6 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
   private writeBack(): void {
     const delta = this.machine.files.takeRecords();
     if (delta.length > 0) this.effects.push({ type: 'persist', delta, then: [] });
-  }
-
-  private receive(line: string): void {
-    this.next.push(...this.first.admit(line));
   }
 
   private feedNext(): void {
@@ -258,7 +255,7 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
           break;
         }
         this.sent.add(printed.message.type);
-        this.effects.push({ type: 'send', to: printed.to, message: printed.message });
+        this.effects.push({ type: 'send', to: printed.to, message: this.first.awaited === null ? printed.message : { ...printed.message, isSenderStarting: true } });
         break;
       case 'ready': {
         const next = this.first.answered(printed.id, printed.body, line);

@@ -31,6 +31,8 @@ export interface NodeMessage {
   readonly dest: string;
   /** The whole message, as the sender has printed it. */
   readonly text: string;
+  /** Whether the sender had not answered its first messages yet. Absent: it had. */
+  readonly isSenderStarting?: boolean;
 }
 
 export interface ClientCommand {
