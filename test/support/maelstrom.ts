@@ -7,7 +7,7 @@ import { drawCase } from '../../src/run/swarm.ts';
 import { maelstromSystem } from '../../src/systems/maelstrom/system.ts';
 import type { NemesisName } from '../../src/systems/maelstrom/vocabulary.ts';
 import type { WorkloadName } from '../../src/systems/maelstrom/workloads/workload-names.ts';
-import type { System } from '../../src/systems/system.ts';
+import type { FixedValues, System } from '../../src/systems/system.ts';
 import { written } from './javascript-program.ts';
 
 export interface MaelstromRun {
@@ -15,6 +15,8 @@ export interface MaelstromRun {
   readonly seed: number;
   readonly nemesis?: readonly NemesisName[];
   readonly nodes?: number;
+  /** Parts of the plan, as with `--set`. */
+  readonly fixed?: FixedValues;
 }
 
 /** `file` is relative to this repository, or absolute. */
@@ -22,10 +24,10 @@ export async function systemOf(file: string): Promise<System> {
   return maelstromSystem(await loadProgram(fileURLToPath(new URL(file, new URL('../../', import.meta.url)))));
 }
 
-export function runMaelstrom(system: System, { workload, seed, nemesis = [], nodes = 5 }: MaelstromRun, watchers: readonly Watcher[] = []): Outcome {
+export function runMaelstrom(system: System, { workload, seed, nemesis = [], nodes = 5, fixed }: MaelstromRun, watchers: readonly Watcher[] = []): Outcome {
   const profile = system.profiles.find(({ name }) => name === workload);
   if (profile === undefined) throw new Error(`no profile ${workload}`);
-  return run(drawCase(system, profile, seed, 'rule', { nodes, fixed: { settings: { nemesis } } }), system, watchers);
+  return run(drawCase(system, profile, seed, 'rule', { nodes, fixed: { settings: { nemesis }, ...fixed } }), system, watchers);
 }
 
 /**

@@ -15,7 +15,8 @@ export class ClientRequests {
   private readonly commands = new Map<RequestId, ClientCommand>();
   /** By type of request: its first answer, if all of them said that it is not understood. Otherwise null. */
   private readonly rejections = new Map<string, { readonly node: NodeId; readonly line: string; readonly event: number } | null>();
-  private readonly lastAnswers = new Map<NodeId, string>();
+  /** By node and type of request. */
+  private readonly lastAnswers = new Map<string, string>();
 
   arrived(request: RequestId, command: ClientCommand): void {
     this.commands.set(request, command);
@@ -25,15 +26,16 @@ export class ClientRequests {
   answered(node: NodeId, { request, dest, body, line }: PrintedAnswer, event: number): boolean {
     const command = this.commands.get(request);
     if (command === undefined || clientName(command.client) !== dest) return false;
-    this.lastAnswers.set(node, line);
     const type = typeIn(command.body);
+    this.lastAnswers.set(`${node}/${type}`, line);
     if (typeIn(body) === 'error' && NOT_UNDERSTOOD.includes(body['code'])) getOrAdd(this.rejections, type, () => ({ node, line, event }));
     else this.rejections.set(type, null);
     return true;
   }
 
-  lastAnswerOf(node: NodeId): string | undefined {
-    return this.lastAnswers.get(node);
+  /** The last line with which a node has answered a request of this type. */
+  lastAnswerOf(node: NodeId, type: string): string | undefined {
+    return this.lastAnswers.get(`${node}/${type}`);
   }
 
   /** Finds a type of request that no node has ever understood. */

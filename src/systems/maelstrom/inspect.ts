@@ -10,12 +10,13 @@ import { Availability } from './availability.ts';
 import { ClientRequests } from './client-requests.ts';
 import type { Finding } from './finding.ts';
 import { FinalReads } from './final-reads.ts';
+import { FinalWrites } from './final-writes.ts';
 import { judgeHistory } from './judge-history.ts';
 import { type Mistake, quoted, unaskedReply } from './mistake.ts';
 import { nodeName } from './names.ts';
 import { typeIn } from './protocol-message.ts';
 import { HistoryRecorder } from './recorder.ts';
-import type { Maelstrom, MaelstromNode, MaelstromSettings } from './vocabulary.ts';
+import type { JsonObject, Maelstrom, MaelstromNode, MaelstromSettings } from './vocabulary.ts';
 import { WORKLOADS } from './workloads/workloads.ts';
 
 const CHECKERS = {
@@ -53,6 +54,7 @@ class Inspector {
   private readonly moment: Moment;
   private readonly history: HistoryRecorder;
   private readonly finalReads: FinalReads;
+  private readonly finalWrites = new FinalWrites();
   private readonly availability: Availability;
   private readonly nodes = new Map<NodeId, MaelstromNode>();
   private readonly requests = new ClientRequests();
@@ -87,10 +89,19 @@ class Inspector {
     sent: (from, to) => { this.reached(to === this.settings.services || from === this.settings.services ? 'a service was used' : 'nodes exchanged messages'); },
     undelivered: (_from, to, { text }, _reason, sentAt) => { this.finalReads.lost(text, sentAt, to); },
     invoked: (client, operation, command) => {
-      this.history.invoked(client, operation, command, this.moment.event, this.isFinal(client));
+      const isFinalWrite = this.isFinal(client) && WORKLOADS[this.settings.workloadName].finalWrites?.includes(command.body) === true;
+      if (isFinalWrite) this.finalWrites.asked(operation, command.body, this.moment);
+      this.history.invoked(client, operation, command, this.moment.event, this.isFinal(client) && !isFinalWrite);
     },
-    attempted: (client, operation, _request, node) => { if (this.isFinal(client)) this.finalReads.asked(operation, node, this.moment); },
+    attempted: (client, operation, _request, node) => {
+      if (this.isFinal(client) && !this.finalWrites.has(operation)) this.finalReads.asked(operation, node, this.moment);
+    },
     returned: (client, operation, answer) => {
+      // A final write stays open in the history, because nodes get no time to pass it on.
+      if (this.isFinal(client) && this.finalWrites.has(operation)) {
+        if (answer.type === 'ok') this.finalWrites.answered(operation, answer.result);
+        return;
+      }
       const command = this.history.returned(client, operation, answer, this.moment.event);
       if (!this.isFinal(client)) this.availability.ended(answer.type === 'ok', this.moment.event);
       if (command === null || answer.type !== 'ok') return;
@@ -117,7 +128,7 @@ class Inspector {
 
   private judge(): void {
     const { workloadName } = this.settings;
-    const failure = this.requests.unsupported(workloadName) ?? this.silence() ?? this.availability.finding();
+    const failure = this.requests.unsupported(workloadName) ?? this.silence() ?? this.failedWrite() ?? this.availability.finding();
     if (failure !== null) this.report('answers', failure);
     const recording = this.history.recording();
     const finding = this.finalReads.missing() ?? judgeHistory(this.settings, recording)
@@ -140,20 +151,38 @@ class Inspector {
     const silent = this.finalReads.unanswered();
     if (silent === null) return null;
     const { node, event, timeUs } = silent;
-    const { finalRequests: [request], eachNodeAnswers } = WORKLOADS[this.settings.workloadName];
-    const asked = [...this.nodes.values()].filter(({ id }) => (eachNodeAnswers ? id === node : id !== this.settings.services));
+    const { finalRequests: [request = {}], eachNodeAnswers } = WORKLOADS[this.settings.workloadName];
+    const asked = this.programs().filter(({ id }) => !eachNodeAnswers || id === node);
     const who = eachNodeAnswers ? `${nodeName(node)} did not answer in time` : 'No node could answer';
     const span = `from ${timeText(timeUs)} to ${timeText(this.moment.nowUs)}`;
     return {
       clause: 'no-answer', node: eachNodeAnswers ? node : null, awaitedSince: this.healedAt, involves: [event],
       message: `${who}. A client repeated ${JSON.stringify(request)} ${span}, and there was no fault in this time.`,
-      evidence: asked.map((each) => this.stateOf(each)),
+      evidence: asked.map((each) => this.stateOf(each, request)),
     };
   }
 
-  private stateOf(node: MaelstromNode): string {
-    const line = this.requests.lastAnswerOf(node.id);
-    const last = line === undefined ? 'End each answer with a line break, and flush the output.' : `Its last answer: ${quoted(line)}`;
+  private failedWrite(): Finding | null {
+    const failed = this.finalWrites.failed();
+    if (failed === null) return null;
+    const { request, event, timeUs } = failed;
+    const span = `from ${timeText(timeUs)} to ${timeText(this.moment.nowUs)}`;
+    return {
+      clause: 'no-write', awaitedSince: this.healedAt, involves: [event],
+      message: `No node could complete "${typeIn(request)}". A client tried ${JSON.stringify(request)} ${span}, and there was no fault in this time.`,
+      evidence: this.programs().map((each) => this.stateOf(each, request)),
+    };
+  }
+
+  private programs(): readonly MaelstromNode[] {
+    return [...this.nodes.values()].filter(({ id }) => id !== this.settings.services);
+  }
+
+  private stateOf(node: MaelstromNode, request: JsonObject): string {
+    const type = typeIn(request);
+    const line = this.requests.lastAnswerOf(node.id, type);
+    const last = line === undefined ? `It has never answered "${type}". End each answer with a line break, and flush the output.`
+      : `Its last answer: ${quoted(line)}`;
     return `${nodeName(node.id)}: ${node.describe().join(', ')}. ${last}`;
   }
 

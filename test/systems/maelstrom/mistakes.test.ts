@@ -76,8 +76,8 @@ describe('a program that breaks the protocol is told what to change', () => {
     expect(violation?.evidence?.[0]).toMatch(/has printed no line break after .*init_ok/);
   });
 
-  test('it answers everything with "key does not exist"', async () => {
-    const [violation] = await violationsOf(nodeWith('reply({ type: "error", code: 20 });'), 'g-set');
+  test('it answers each read with "key does not exist"', async () => {
+    const [violation] = await violationsOf(nodeWith('reply(body.type === "add" ? { type: "add_ok" } : { type: "error", code: 20 });'), 'g-set');
     expect(violation).toMatchObject({ clause: 'no-answer', evidence: [expect.stringMatching(/Its last answer: .*"code":20/)] });
   });
 
@@ -101,7 +101,9 @@ describe('a program with a wrong result is found by the checker of its workload'
     ['g-set', 'if (body.type === "add") seen.push(body.element); reply({ type: body.type + "_ok", value: seen });', 'lost'],
     ['g-counter', 'count += body.delta ?? 0; reply({ type: body.type + "_ok", value: count });', 'impossible-value'],
     ['pn-counter', 'count += body.delta ?? 0; reply({ type: body.type + "_ok", value: count });', 'impossible-value'],
-    ['lin-kv', 'if (body.type === "write") store.set(body.key, body.value); if (body.type === "cas") reply({ type: "error", code: 22 }); else reply({ type: body.type + "_ok", value: store.get(body.key) ?? null });',
+    ['lin-kv', 'if (body.type === "read") reply({ type: "read_ok", value: store.get(body.key) ?? null }); '
+      + 'else if (body.type === "cas" && store.get(body.key) !== body.from) reply({ type: "error", code: 22 }); '
+      + 'else { store.set(body.key, body.value ?? body.to); reply({ type: body.type + "_ok" }); }',
       'not-linearizable'],
     ['txn-rw-register', 'reply({ type: "txn_ok", txn: body.txn.map(([f, k, v]) => { if (f === "w") store.set(k, v); return [f, k, store.get(k) ?? null]; }) });', ''],
     ['txn-list-append', 'reply({ type: "txn_ok", txn: body.txn.map(([f, k, v]) => { const list = store.get(k) ?? []; store.set(k, list); if (f === "r") return [f, k, [...list]]; list.push(v); return [f, k, v]; }) });', ''],

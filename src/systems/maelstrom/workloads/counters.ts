@@ -24,6 +24,7 @@ function counterOf(least: number, most: number): Omit<MaelstromWorkload, 'descri
     }),
     finalRequests: [{ type: 'read' }],
     eachNodeAnswers: true,
+    finalWrites: [{ type: 'add', delta: 0 }],
     model: 'pn-counter',
     recorded: ({ type, delta = 0 }, reply) => (type === 'read'
       ? { name: 'read', asked: null, ...(reply === null ? {} : { told: dataOfJson(reply['value'] ?? null) }) }

@@ -20,6 +20,8 @@ export const kafka: MaelstromWorkload = {
   client: (client, { readPpm, keys }) => clientOf(client, readPpm, Math.min(keys, KEYS)),
   finalRequests: [{ type: 'poll', offsets: Object.fromEntries(Array.from({ length: KEYS }, (_, key) => [String(key), 0])) }],
   eachNodeAnswers: false,
+  // Nobody polls this key.
+  finalWrites: [{ type: 'send', key: String(KEYS), msg: 1 }],
   model: 'kafka',
   recorded(request, reply) {
     const { key = null, msg = null } = request;

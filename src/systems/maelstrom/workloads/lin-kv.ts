@@ -7,6 +7,8 @@ import type { MaelstromWorkload, RequestScript } from './workload.ts';
 
 /** Reads are answered with this code if the key does not exist. */
 const NO_SUCH_KEY = 20;
+/** No client uses this key. */
+const UNUSED_KEY = 100;
 
 export const linKv: MaelstromWorkload = {
   description: 'A linearizable key-value store with read, write and compare-and-set (cas).',
@@ -15,6 +17,7 @@ export const linKv: MaelstromWorkload = {
   client: (client, { readPpm, keys }) => clientOf(client, readPpm, keys),
   finalRequests: [0, 1, 2].map((key) => ({ type: 'read', key })),
   eachNodeAnswers: false,
+  finalWrites: [{ type: 'write', key: UNUSED_KEY, value: 1 }, { type: 'cas', key: UNUSED_KEY, from: 1, to: 1 }],
   model: 'kv',
   recorded(request, reply) {
     const { type, key = null, value = null, from = null, to = null } = request;

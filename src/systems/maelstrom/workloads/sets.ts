@@ -22,6 +22,7 @@ function setOf({ add, element, elements }: Readonly<Record<'add' | 'element' | '
     }),
     finalRequests: [{ type: 'read' }],
     eachNodeAnswers: true,
+    finalWrites: [{ type: add, [element]: 1 }],
     model: 'set-full',
     recorded: (request, reply) => (request['type'] === 'read'
       ? { name: 'read', asked: null, ...(reply === null ? {} : { told: distinct(dataOfJson(reply[elements] ?? null)) }) }

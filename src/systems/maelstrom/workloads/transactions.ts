@@ -6,6 +6,8 @@ import type { MaelstromWorkload } from './workload.ts';
 const MOST_STEPS = 4;
 /** After this many requests of a client, new keys replace the old ones. So lists stay short. */
 const REQUESTS_PER_KEY = 20;
+/** No client uses this key. */
+const UNUSED_KEY = 1_000_000_000;
 
 export const txnListAppend: MaelstromWorkload = {
   description: 'Transactions that read lists and append to them.',
@@ -36,6 +38,8 @@ function transactions(write: 'append' | 'w', unwritten: Data = null): Omit<Maels
     }),
     finalRequests: [{ type: 'txn', txn: [['r', 0, null]] }],
     eachNodeAnswers: false,
+    finalWrites: [{ type: 'txn', txn: [[write, UNUSED_KEY, 1]] }],
+    onlyReads: ({ txn }) => Array.isArray(txn) && txn.every((step) => Array.isArray(step) && step[0] === 'r'),
     recorded: ({ txn = null }, reply) => ({ name: 'txn', asked: dataOfJson(txn), ...(reply === null ? {} : { told: withNull(dataOfJson(reply['txn'] ?? null), unwritten) }) }),
     mistakeIn({ txn = null }, { txn: completed = null }) {
       const [asked, told] = [stepsOf(dataOfJson(txn)), stepsOf(dataOfJson(completed))];

@@ -18,6 +18,14 @@ export interface MaelstromWorkload {
   readonly finalRequests: readonly JsonObject[];
   /** Whether each node must answer these requests. If not, one of them is enough, because others may not be the leader. */
   readonly eachNodeAnswers: boolean;
+  /**
+   * What one node must complete after the faults, in this order, if the requests of clients with one of these types have never succeeded.
+   * They are repeated until they succeed, so the model must accept a history in which they took effect any number of times.
+   * Absent: the workload has no writes.
+   */
+  readonly finalWrites?: readonly JsonObject[];
+  /** Whether a request only reads, although it has the type of a write. Absent: none does. */
+  onlyReads?(request: JsonObject): boolean;
   /** Null: each reply is judged by itself. */
   readonly model: HistoryModelName | null;
   /** The operation as the model knows it. `reply` is null if there is none. */
