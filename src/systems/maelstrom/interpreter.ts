@@ -54,8 +54,10 @@ export class Interpreter {
     const request = to - FIRST_REQUEST_ID;
     const answer = answerOf(this.settings.workloadName, body, line);
     if ('clause' in answer) return { type: 'mistake', mistake: answer };
-    if (Number.isSafeInteger(request) && request > 0) return { type: 'answer', source: { request, dest, body, line }, answer };
-    return { type: 'mistake', mistake: unaskedReply(line) };
+    if (!Number.isSafeInteger(request) || request <= 0) return { type: 'mistake', mistake: unaskedReply(line) };
+    // A client only tries the next node after a failure. For the last requests, it does not matter whether an attempt took effect.
+    const triesNext = dest === TESTER && answer.type === 'unknown';
+    return { type: 'answer', source: { request, dest, body, line }, answer: triesNext ? { type: 'fail', reason: 'an indefinite error' } : answer };
   }
 
   private exists(name: string): boolean {

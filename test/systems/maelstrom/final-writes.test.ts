@@ -42,3 +42,11 @@ test.each<readonly [WorkloadName, string]>([
     expect(outcome).toMatchObject({ verdict: 'passed', violations: [] });
   }
 });
+
+test('the last requests go to the next node after an error code of the program', async () => {
+  const system = await systemWith(`${STORE}
+    on.cas = ({ key, from, to }) => (store.get(key) === from ? on.write({ key, value: to }) : fail(22));
+    const own = { ...on };
+    for (const type of ['read', 'write', 'cas']) on[type] = (body) => (id === 'n2' ? own[type](body) : fail(1000));`);
+  expect(runMaelstrom(system, { workload: 'lin-kv', seed: 1, nodes: 3 }).violations).toEqual([]);
+});
