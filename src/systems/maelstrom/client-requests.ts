@@ -3,7 +3,7 @@ import { getOrAdd } from '../../base/maps.ts';
 import type { NodeId, RequestId } from '../../protocol.ts';
 import { ERRORS } from './errors.ts';
 import type { Finding } from './finding.ts';
-import { quoted } from './mistake.ts';
+import { type Mistake, quoted, unaskedReply } from './mistake.ts';
 import { clientName, nodeName } from './names.ts';
 import { typeIn } from './protocol-message.ts';
 import type { ClientCommand, PrintedAnswer } from './vocabulary.ts';
@@ -13,6 +13,7 @@ const NOT_UNDERSTOOD: readonly unknown[] = [ERRORS['not-supported'].code, ERRORS
 
 export class ClientRequests {
   private readonly commands = new Map<RequestId, ClientCommand>();
+  private readonly answeredRequests = new Set<RequestId>();
   /** By type of request: its first answer, if all of them said that it is not understood. Otherwise null. */
   private readonly rejections = new Map<string, { readonly node: NodeId; readonly line: string; readonly event: number } | null>();
   /** By node and type of request. */
@@ -22,15 +23,19 @@ export class ClientRequests {
     this.commands.set(request, command);
   }
 
-  /** Returns whether the client has sent this request. Any node may answer it, because nodes can forward requests. */
-  answered(node: NodeId, { request, dest, body, line }: PrintedAnswer, event: number): boolean {
+  /** Returns what is wrong with an answer, or null. Any node may answer it, because nodes can forward requests. */
+  answered(node: NodeId, { request, dest, body, line }: PrintedAnswer, event: number): Mistake | null {
     const command = this.commands.get(request);
-    if (command === undefined || clientName(command.client) !== dest) return false;
+    if (command === undefined || clientName(command.client) !== dest) return unaskedReply(line);
     const type = typeIn(command.body);
     this.lastAnswers.set(`${node}/${type}`, line);
     if (typeIn(body) === 'error' && NOT_UNDERSTOOD.includes(body['code'])) getOrAdd(this.rejections, type, () => ({ node, line, event }));
     else this.rejections.set(type, null);
-    return true;
+    // As in Maelstrom, a client ignores all answers but the first.
+    const isFirst = !this.answeredRequests.has(request);
+    this.answeredRequests.add(request);
+    if (!isFirst || typeIn(body) === 'error' || typeIn(body) === `${type}_ok`) return null;
+    return { clause: 'malformed-reply', text: `must answer "${type}" with "${type}_ok" or "error", but printed ${quoted(line)}` };
   }
 
   /** The last line with which a node has answered a request of this type. */

@@ -12,7 +12,7 @@ import type { Finding } from './finding.ts';
 import { FinalReads } from './final-reads.ts';
 import { FinalWrites } from './final-writes.ts';
 import { judgeHistory } from './judge-history.ts';
-import { type Mistake, quoted, unaskedReply } from './mistake.ts';
+import { type Mistake, quoted } from './mistake.ts';
 import { nodeName } from './names.ts';
 import { typeIn } from './protocol-message.ts';
 import { HistoryRecorder } from './recorder.ts';
@@ -188,7 +188,10 @@ class Inspector {
 
   /** Checks what a node has printed in its last step. */
   private checkOutput({ id, mistakes, answers = [] }: MaelstromNode): void {
-    for (const answer of answers) if (!this.requests.answered(id, answer, this.moment.event)) this.blame(id, unaskedReply(answer.line));
+    for (const answer of answers) {
+      const mistake = this.requests.answered(id, answer, this.moment.event);
+      if (mistake !== null) this.blame(id, mistake);
+    }
     for (const mistake of mistakes) this.blame(id, mistake);
   }
 

@@ -49,6 +49,12 @@ describe('a program that breaks the protocol is told what to change', () => {
     expect(violation?.message).toMatch(message);
   });
 
+  test('it answers with the type that belongs to another request', async () => {
+    const [violation] = await violationsOf(nodeWith('reply({ type: "read_ok", messages: [] });'), 'broadcast');
+    expect(violation).toMatchObject({ checker: 'protocol', clause: 'malformed-reply' });
+    expect(violation?.message).toMatch(/must answer "broadcast" with "broadcast_ok" or "error", but printed .*read_ok/);
+  });
+
   test('the last lines of its error output are shown when it ends, even if they are older', async () => {
     const [violation] = await violationsOf(nodeWith('console.error("no more"); setTimeout(() => process.exit(3), 20);'), 'echo');
     expect(violation?.evidence).toEqual(['It had printed:', 'no more']);
@@ -123,6 +129,8 @@ describe('a program may answer in any way that Maelstrom accepts', () => {
       'count += body.delta ?? 0; reply(body.type === "read" && count === 0 ? { type: "error", code: 20 } : { type: body.type + "_ok", value: count });'],
     ['after it has called a service whose name it computes', 'echo',
       'if (body.type === "echo") { print(["lin", "tso"].join("-"), { type: "ts", msg_id: 1 }); reply({ type: "echo_ok", echo: body.echo }); }'],
+    ['a second answer of another type', 'g-counter',
+      'count += body.delta ?? 0; if (body.type === "add") reply({ type: "add_ok" }); reply({ type: "read_ok", value: count });'],
     ['an element of a set twice', 'g-set', 'if (body.type === "add") seen.push(body.element, body.element); reply({ type: body.type + "_ok", value: seen });'],
     ['0 for a register that nobody wrote', 'txn-rw-register',
       'reply({ type: "txn_ok", txn: body.txn.map(([f, k, v]) => { if (f === "w") store.set(k, v); return [f, k, store.get(k) ?? 0]; }) });'],
