@@ -11,6 +11,7 @@ import type { BootContext, Damaged, Micros, NodeId } from '../../protocol.ts';
 import { Counts } from './counts.ts';
 import { FIRST_REQUEST_ID, FirstMessages } from './first-messages.ts';
 import { Interpreter } from './interpreter.ts';
+import { LastErrors } from './last-errors.ts';
 import { LineReader } from './line-reader.ts';
 import { type Mistake, quoted } from './mistake.ts';
 import { clientName, nodeName } from './names.ts';
@@ -19,8 +20,6 @@ import type { Maelstrom, MaelstromEffect, MaelstromEvent, MaelstromNode, NodeMes
 
 /** The operating system writes changes to the disk after this time, even if the program never asks for it. */
 const WRITE_BACK_US = 5_000_000;
-/** The most lines of its error output that are shown when a program ends. */
-const MOST_ERRORS = 16;
 
 const encoder = new TextEncoder();
 
@@ -35,7 +34,7 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
   private readonly process: Process;
   private readonly output = new LineReader();
   private readonly errors = new LineReader();
-  private lastErrors: readonly string[] = [];
+  private readonly lastErrors = new LastErrors();
   /** The effects of this step. During a blocking write, they are collected here and take effect after it. */
   private effects: MaelstromEffect[];
   private readonly firstEffects: readonly MaelstromEffect[];
@@ -120,7 +119,7 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
   private log(lines: readonly string[]): void {
     if (lines.length === 0) return;
     for (const line of lines) this.logged.push(line);
-    this.lastErrors = [...this.lastErrors, ...lines].slice(-MOST_ERRORS);
+    this.lastErrors.add(lines);
   }
 
   persist(records: readonly FileRecord[], done: () => void): void {
@@ -231,7 +230,7 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
   private exited(code: number): void {
     this.hasExited = true;
     this.log([this.errors.unfinished]);
-    const lines = [this.output.unfinished, ...this.lastErrors].filter((line) => line.trim() !== '');
+    const lines = [this.output.unfinished, ...this.lastErrors.shown()].filter((line) => line.trim() !== '');
     this.accuse({ clause: 'exited', text: `exited with code ${code}, but a node must run until it is stopped`, lines });
   }
 

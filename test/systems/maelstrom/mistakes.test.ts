@@ -60,6 +60,12 @@ describe('a program that breaks the protocol is told what to change', () => {
     expect(violation?.evidence).toEqual(['It had printed:', 'no more']);
   });
 
+  test('the reason of a panic is shown however deep its stack is, and missing lines are marked', async () => {
+    const handle = 'console.error("note\\npanic: oops"); for (let i = 1; i <= 100; i++) console.error("frame " + i); process.exit(2);';
+    const [violation] = await violationsOf(nodeWith(handle), 'echo');
+    expect(violation?.evidence?.join('|')).toMatch(/^It had printed:\|… 1 line not shown\|panic: oops\|frame 1\|.*frame 11\|… 74 lines not shown\|frame 86\|.*frame 100$/);
+  });
+
   test('it prints in an endless loop', async () => {
     const [violation] = await violationsOf(nodeWith('for (const text = "x".repeat(1e6);;) console.error(text);'), 'echo');
     expect(violation).toMatchObject({ checker: 'protocol', class: 'outcome' });
