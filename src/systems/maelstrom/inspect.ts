@@ -16,6 +16,7 @@ import { type Mistake, quoted } from './mistake.ts';
 import { nodeName } from './names.ts';
 import { typeIn } from './protocol-message.ts';
 import { HistoryRecorder } from './recorder.ts';
+import { ServiceAnswers } from './service-answers.ts';
 import type { JsonObject, Maelstrom, MaelstromNode, MaelstromSettings } from './vocabulary.ts';
 import { WORKLOADS } from './workloads/workloads.ts';
 
@@ -59,8 +60,7 @@ class Inspector {
   private readonly nodes = new Map<NodeId, MaelstromNode>();
   private readonly requests = new ClientRequests();
   private readonly starts = new Set<NodeId>();
-  /** The events in which a service answered from an earlier state. */
-  private readonly outdated: number[] = [];
+  private readonly services = new ServiceAnswers();
   private healedUs = Infinity;
   private healedAt = 0;
 
@@ -82,7 +82,7 @@ class Inspector {
       this.checkOutput(node);
     },
     stepped: (id, event, _effects, node) => {
-      if (id === this.settings.services && node.logged.length > 0) this.outdated.push(this.moment.event);
+      if (node.served !== undefined && node.served !== null) this.services.served(node.served, this.moment.event);
       if (event.type === 'request') this.requests.arrived(event.request, event.command);
       this.checkOutput(node);
     },
@@ -93,10 +93,12 @@ class Inspector {
       if (isFinalWrite) this.finalWrites.asked(operation, command.body, this.moment);
       this.history.invoked(client, operation, command, this.moment.event, this.isFinal(client) && !isFinalWrite);
     },
-    attempted: (client, operation, _request, node) => {
+    attempted: (client, operation, request, node) => {
+      this.services.attempted(client, operation, request);
       if (this.isFinal(client) && !this.finalWrites.has(operation)) this.finalReads.asked(operation, node, this.moment);
     },
     returned: (client, operation, answer) => {
+      this.services.returned(client, operation, this.moment.event);
       // A final write stays open in the history, because nodes get no time to pass it on.
       if (this.isFinal(client) && this.finalWrites.has(operation)) {
         if (answer.type === 'ok') this.finalWrites.answered(operation, answer.result);
@@ -135,16 +137,7 @@ class Inspector {
       ?? WORKLOADS[workloadName].mistakeInRun?.(recording.operations) ?? null;
     if (finding === null) return;
     if ('unknown' in finding) this.unknowns.push({ checker: 'history', reason: finding.unknown, event: this.moment.event, timeUs: this.moment.nowUs });
-    else this.report('history', this.withOutdated(finding));
-  }
-
-  private withOutdated(finding: Finding): Finding {
-    const last = this.outdated.at(-1);
-    if (last === undefined) return finding;
-    const { evidence = [], involves = [] } = finding;
-    const times = this.outdated.length === 1 ? 'once' : `${this.outdated.length} times`;
-    const note = `seq-kv answered ${times} from an earlier state, as it may. A node sees the latest state only after it has written a new value.`;
-    return { ...finding, evidence: [...evidence, note], involves: [...involves, last] };
+    else this.report('history', this.services.withOutdated(finding));
   }
 
   private silence(): Finding | null {
@@ -189,6 +182,7 @@ class Inspector {
   /** Checks what a node has printed in its last step. */
   private checkOutput({ id, mistakes, answers = [] }: MaelstromNode): void {
     for (const answer of answers) {
+      this.services.answered(id, answer.request);
       const mistake = this.requests.answered(id, answer, this.moment.event);
       if (mistake !== null) this.blame(id, mistake);
     }

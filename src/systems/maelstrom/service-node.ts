@@ -3,14 +3,16 @@ import type { BootContext, NodeId } from '../../protocol.ts';
 import { wordsFrom } from '../../base/random.ts';
 import { nodeNamed } from './names.ts';
 import { lineOf, readMessage, typeIn } from './protocol-message.ts';
+import { keyOf } from './services/kv-request.ts';
 import type { Service } from './services/service.ts';
 import { serviceNamed } from './services/services.ts';
-import type { JsonObject, Maelstrom, MaelstromEffect, MaelstromEvent, MaelstromNode } from './vocabulary.ts';
+import type { JsonObject, Maelstrom, MaelstromEffect, MaelstromEvent, MaelstromNode, ServiceAnswer } from './vocabulary.ts';
 
 export class ServiceNode implements MaelstromNode {
   readonly id: NodeId;
   readonly mistakes = [];
   logged: readonly string[] = [];
+  served: ServiceAnswer | null = null;
   readonly unwritten = 0;
   private readonly services = new Map<string, Service | null>();
   private readonly random: () => number;
@@ -31,6 +33,7 @@ export class ServiceNode implements MaelstromNode {
 
   step(event: MaelstromEvent): readonly MaelstromEffect[] {
     this.logged = [];
+    this.served = null;
     if (event.type !== 'message') return [];
     const message = readMessage(event.message.text);
     if ('clause' in message) return [];
@@ -39,7 +42,8 @@ export class ServiceNode implements MaelstromNode {
     const to = nodeNamed(src);
     if (service === null || to === null) return [];
     const reply: JsonObject = { ...service.handle(src, body, this.random), in_reply_to: body['msg_id'] ?? null };
-    if (service.isOutdated === true) this.logged = [`${dest} answers from an earlier state, as it may`];
+    this.served = { to, key: `${dest}/${keyOf(body)}`, isOutdated: service.isOutdated === true };
+    if (this.served.isOutdated) this.logged = [`${dest} answers from an earlier state, as it may`];
     this.answerCount++;
     const text = lineOf(this.answerCount, dest, src, reply);
     return [{ type: 'send', to, message: { type: typeIn(reply), src: dest, dest: src, text } }];

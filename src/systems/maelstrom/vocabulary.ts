@@ -75,6 +75,14 @@ export interface PrintedAnswer {
   readonly line: string;
 }
 
+export interface ServiceAnswer {
+  readonly to: NodeId;
+  /** The name of the service and the key of the request. */
+  readonly key: string;
+  /** Whether the answer would be different if all earlier requests had been visible. */
+  readonly isOutdated: boolean;
+}
+
 /** A program or the services. */
 export interface MaelstromNode {
   readonly id: NodeId;
@@ -82,6 +90,8 @@ export interface MaelstromNode {
   readonly mistakes: readonly Mistake[];
   /** The answers to clients that the program has printed in the last step. Absent: it never answers clients. */
   readonly answers?: readonly PrintedAnswer[];
+  /** What a service has answered in the last step. Absent or null: nothing. */
+  readonly served?: ServiceAnswer | null;
   /** The lines that the program has written to its error output in the last step. */
   readonly logged: readonly string[];
   /** How many changes of its files have not been written to the disk. */

@@ -1,0 +1,33 @@
+// What a violation says about the services that nodes have used.
+import { expect, test } from 'vitest';
+import type { Violation } from '../../../src/facts/checker.ts';
+import { runMaelstrom, systemWith } from '../../support/maelstrom.ts';
+
+const COUNTER = `
+  const get = async () => (await rpc('seq-kv', { type: 'read', key: 'sum' })).value ?? 0;
+  const refresh = () => rpc('seq-kv', { type: 'write', key: 'fresh', value: id + lastId });
+  on.read = async () => { await refresh(); return { value: await get() }; };
+  on.add = async ({ delta }) => {
+    for (;;) {
+      const from = await get();
+      const { type } = await rpc('seq-kv', { type: 'cas', key: 'sum', from, to: from + delta, create_if_not_exists: true });
+      if (type === 'cas_ok') return;
+    }
+  };`;
+const LOST_UPDATE = `${COUNTER} on.add = async ({ delta }) => { await rpc('seq-kv', { type: 'write', key: 'sum', value: await get() + delta }); };`;
+
+async function violationsOf(code: string): Promise<readonly Violation[]> {
+  const system = await systemWith(code);
+  return [1, 2, 3, 4].flatMap((seed) => runMaelstrom(system, { workload: 'g-counter', seed }).violations);
+}
+
+const hasNote = ({ evidence = [] }: Violation): boolean => evidence.some((line) => line.includes('from an earlier state'));
+
+test('an old answer of seq-kv is mentioned if a wrong read depends on it', async () => {
+  const violations = await violationsOf(`${COUNTER} on.read = async () => ({ value: await get() });`);
+  expect(new Set(violations.map(hasNote))).toEqual(new Set([true]));
+});
+
+test('it is not mentioned if the wrong read has seen the latest state', async () => {
+  expect(new Set((await violationsOf(LOST_UPDATE)).map(hasNote))).toEqual(new Set([false]));
+});
