@@ -8,6 +8,7 @@ import type { Micros, NodeId } from '../../protocol.ts';
 import type { CheckerName, Inspection } from '../system.ts';
 import { Availability } from './availability.ts';
 import { ClientRequests } from './client-requests.ts';
+import { withAdds } from './counter-causes.ts';
 import type { Finding } from './finding.ts';
 import { FinalReads } from './final-reads.ts';
 import { FinalWrites } from './final-writes.ts';
@@ -137,7 +138,7 @@ class Inspector {
       ?? WORKLOADS[workloadName].mistakeInRun?.(recording.operations) ?? null;
     if (finding === null) return;
     if ('unknown' in finding) this.unknowns.push({ checker: 'history', reason: finding.unknown, event: this.moment.event, timeUs: this.moment.nowUs });
-    else this.report('history', this.services.withOutdated(finding));
+    else this.report('history', withAdds(this.services.withOutdated(finding), recording.operations, this.services));
   }
 
   private silence(): Finding | null {

@@ -28,12 +28,15 @@ export function judgeHistory({ workloadName: workload, consistency }: MaelstromS
 function findingOf({ anomalies, counterexample }: Verdict, level: string | null): Finding {
   const operations = counterexample?.operations ?? [];
   const [first] = anomalies;
+  // Each final read of a counter is an anomaly of its own. The message describes one, and an explanation only needs its answer.
+  const events = first?.name === 'impossible value' ? first.operations.flatMap((i) => operations[i]?.answerLine ?? [])
+    : operations.filter(({ context }) => !context).flatMap(({ line, answerLine }) => [line, ...answerLine === null ? [] : [answerLine]]);
   const what = first === undefined ? `No order of these operations is ${level ?? 'possible'}` : `${first.name}: ${first.text}`;
   return {
     clause: first?.name.replaceAll(' ', '-') ?? `not-${level ?? 'possible'}`,
     message: `${what}${counterexample?.key === null || counterexample?.key === undefined ? '' : ` (key ${counterexample.key})`}.`,
     evidence: operations.map(shown),
-    involves: [...new Set(operations.filter(({ context }) => !context).flatMap(({ line, answerLine }) => [line, ...answerLine === null ? [] : [answerLine]]))],
+    involves: [...new Set(events)],
   };
 }
 

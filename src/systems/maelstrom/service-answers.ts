@@ -11,6 +11,8 @@ interface Outdated {
 }
 
 export class ServiceAnswers {
+  /** The events in which a service has answered. */
+  private readonly events: number[] = [];
   /** For each node, the keys whose last answer to this node came from an earlier state, with the event of this answer. */
   private readonly outdatedKeys = new Map<NodeId, Map<string, number>>();
   /** The requests of clients that a node answered while it had such a key. */
@@ -21,6 +23,7 @@ export class ServiceAnswers {
   private readonly attempts = new Map<string, RequestId>();
 
   served({ to, key, isOutdated }: ServiceAnswer, event: number): void {
+    this.events.push(event);
     if (isOutdated) getOrAdd(this.outdatedKeys, to, () => new Map<string, number>()).set(key, event);
     else this.outdatedKeys.get(to)?.delete(key);
   }
@@ -40,6 +43,11 @@ export class ServiceAnswers {
     const outdated = this.byRequest.get(this.attempts.get(name) ?? 0);
     this.attempts.delete(name);
     if (outdated !== undefined) this.byEvent.set(event, outdated);
+  }
+
+  /** The events from `first` to `last` in which a service has answered. */
+  between(first: number, last: number): readonly number[] {
+    return this.events.filter((event) => event >= first && event <= last);
   }
 
   /** Adds a note if one of the answers that the finding involves came from a node whose last answer from seq-kv for a key was old. */

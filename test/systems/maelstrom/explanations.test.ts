@@ -1,7 +1,11 @@
 // What a violation says about the services that nodes have used.
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Violation } from '../../../src/facts/checker.ts';
-import { runMaelstrom, systemWith } from '../../support/maelstrom.ts';
+import { folder, whitewater } from '../../cli/program.ts';
+import { written } from '../../support/javascript-program.ts';
+import { programWith, runMaelstrom, systemWith } from '../../support/maelstrom.ts';
 
 const COUNTER = `
   const get = async () => (await rpc('seq-kv', { type: 'read', key: 'sum' })).value ?? 0;
@@ -30,4 +34,13 @@ test('an old answer of seq-kv is mentioned if a wrong read depends on it', async
 
 test('it is not mentioned if the wrong read has seen the latest state', async () => {
   expect(new Set((await violationsOf(LOST_UPDATE)).map(hasNote))).toEqual(new Set([false]));
+});
+
+test('the explanation of a lost update shows both adds and both writes', async () => {
+  const [file, out] = [written({ 'node.cjs': programWith(LOST_UPDATE) }), folder()];
+  await whitewater('maelstrom', '-w', 'g-counter', file, '--node-count', '2', '--time-limit', '2', '--seeds', '1', '--jobs', '1', '--out', out);
+  const shrunk = join(out, readdirSync(out).find((name) => name.endsWith('.shrunk.json')) ?? '');
+  const story = (await whitewater('explain', shrunk, '--system', `maelstrom:${file}`)).stdout.replaceAll(/\s+/g, ' ');
+  expect(story.match(/starts operation \d+ to add/g), story).toHaveLength(2);
+  expect(story.match(/receives write \(key "sum"/g), story).toHaveLength(2);
 });
