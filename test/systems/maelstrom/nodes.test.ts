@@ -1,7 +1,9 @@
 // Programs as other people write them for Maelstrom run without changes, and no checker reports anything.
 import { expect, test } from 'vitest';
+import type { Draw } from '../../../src/kernel/choices.ts';
 import type { NemesisName } from '../../../src/systems/maelstrom/vocabulary.ts';
 import type { WorkloadName } from '../../../src/systems/maelstrom/workloads/workload-names.ts';
+import { WORKLOADS } from '../../../src/systems/maelstrom/workloads/workloads.ts';
 import { runMaelstrom, systemOf } from '../../support/maelstrom.ts';
 
 type Example = readonly [workload: WorkloadName, file: string, nemesis: readonly NemesisName[]];
@@ -34,4 +36,11 @@ test('the same seed gives the same run', async () => {
   const digests = [1, 2, 1].map((seed) => runMaelstrom(system, { workload: 'broadcast', seed, nemesis: ['partition'] }).digest);
   expect(digests[2]).toBe(digests[0]);
   expect(digests[1]).not.toBe(digests[0]);
+});
+
+test.each([['kafka', 'msg'], ['lin-kv', 'value']] as const)('more than a hundred clients of %s write different values', (workload, member) => {
+  const draw = { below: () => 0, chance: () => false } as unknown as Draw;
+  const values = Array.from({ length: 250 }, (_, i) => WORKLOADS[workload].client(i + 1, { readPpm: 0, keys: 1 }))
+    .flatMap((client) => [1, 2, 3].map((ordinal) => client.draw(ordinal, draw)[member]));
+  expect(new Set(values).size).toBe(values.length);
 });

@@ -6,6 +6,7 @@ import { kafkaSteps } from '../../../history/workloads/kafka-steps.ts';
 import type { Json } from '../../../kernel/plan.ts';
 import type { JsonObject } from '../vocabulary.ts';
 import { isObject, typeIn } from '../protocol-message.ts';
+import { uniqueValue } from './unique-value.ts';
 import type { MaelstromWorkload, RequestScript } from './workload.ts';
 
 const KEYS = 4;
@@ -63,7 +64,7 @@ function clientOf(client: number, readPpm: number, keys: number): RequestScript 
   return {
     draw(ordinal, draw) {
       const [isRead, other, key] = [draw.chance(readPpm), draw.below(10), draw.below(keys)];
-      if (!isRead) return { type: 'send', key: String(key), msg: 100 * ordinal + client };
+      if (!isRead) return { type: 'send', key: String(key), msg: uniqueValue(client, ordinal) };
       return other === 0 ? { type: 'list_committed_offsets', keys: names } : { type: other < 3 ? 'commit_offsets' : 'poll', offsets: {} };
     },
     complete(request) {

@@ -3,6 +3,7 @@ import { dataOfJson } from '../../../history/formats/data.ts';
 import type { Json } from '../../../kernel/plan.ts';
 import { typeIn } from '../protocol-message.ts';
 import type { JsonObject } from '../vocabulary.ts';
+import { uniqueValue } from './unique-value.ts';
 import type { MaelstromWorkload, RequestScript } from './workload.ts';
 
 /** Reads are answered with this code if the key does not exist. */
@@ -41,7 +42,7 @@ function clientOf(client: number, readPpm: number, keys: number): RequestScript 
     draw(ordinal, draw) {
       const [isRead, isCas, key] = [draw.chance(readPpm), draw.chance(400_000), draw.below(keys)];
       // Each value is unique, so that it is clear which write a read has seen.
-      const value = 100 * ordinal + client;
+      const value = uniqueValue(client, ordinal);
       if (isRead) return { type: 'read', key };
       return isCas ? { type: 'cas', key, from: 0, to: value } : { type: 'write', key, value };
     },
