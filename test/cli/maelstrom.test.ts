@@ -38,6 +38,15 @@ describe('options have the names and the meaning of Maelstrom', () => {
     expect(campaign.sometimes['a client received echo_ok']).toBeGreaterThan(2 * 10 * 20 * 0.7);
   });
 
+  test('a rate that the clients cannot reach is reported, and the advice reaches it', async () => {
+    const words = ['maelstrom', '-w', 'echo', written({ 'echo.cjs': ECHO }), '--rate', '1000', '--node-count', '3', '--time-limit', '1', '--json'];
+    const { stderr } = await whitewater(...words, ...quick());
+    const [, concurrency = ''] = /--rate 1000 will not be reached.*--concurrency (\d+)/.exec(stderr) ?? [];
+    const advised = await whitewater(...words, '--concurrency', concurrency, ...quick());
+    expect(advised.stderr).not.toContain('will not be reached');
+    expect(advised.campaign.sometimes['a client received echo_ok']).toBeGreaterThan(2 * 1000 * 0.8);
+  });
+
   test('a node that answers within five seconds is available', async () => {
     const file = written({ 'echo.cjs': ECHO.replace('console.log(', 'setTimeout(console.log, 1500, ') });
     const { code } = await whitewater('maelstrom', '-w', 'echo', file, '--availability', 'total', '--seeds', '4', '--jobs', '1', '--out', folder());

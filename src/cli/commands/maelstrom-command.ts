@@ -65,6 +65,8 @@ export const maelstromCommand = defineCommand({
     .example(`${programName()} maelstrom -w broadcast --nemesis partition node.js`, 'test a broadcast while the network is partitioned'),
   run: async (args) => {
     for (const [name, instead] of Object.entries(REPLACED)) if (name in args) outputOf(args).note(`--${name} has no effect: ${instead}`);
+    const shortfall = rateNote(args);
+    if (shortfall !== null) outputOf(args).note(shortfall);
     return runCampaign({
       ...args, system: `${MAELSTROM}${programOf(args)}`, profile: args.workload, nodes: args['node-count'], set: [...settingsOf(args), ...args.set ?? []],
       break: undefined, guided: false, queue: undefined,
@@ -99,11 +101,32 @@ function programOf(args: Arguments): string {
   return file;
 }
 
+/** Undefined: the default. */
+function clientsOf({ concurrency, 'node-count': nodes }: Arguments): number | undefined {
+  return concurrency === undefined ? nodes : concurrency.count * (concurrency.isPerNode ? nodes ?? NODES : 1);
+}
+
+/** The mean time of a request and its answer, if each seed draws the latency. */
+const ROUND_TRIP_MS = 7;
+/** With `--latency`, the longest mean time of a message between a client and a node. */
+const CLIENT_LATENCY_MS = 1;
+
+/** A client pauses after each answer. Returns a note if the round trips lower the rate by more than a sixth, and otherwise null. */
+function rateNote(args: Arguments): string | null {
+  const { rate = DEFAULT_RATE, latency } = args;
+  const clients = clientsOf(args) ?? NODES;
+  const roundTripMs = latency === undefined ? ROUND_TRIP_MS : 2 * Math.min(latency, CLIENT_LATENCY_MS);
+  const pauseMs = 1000 * clients / rate;
+  if (pauseMs >= 5 * roundTripMs) return null;
+  const reached = Number((1000 * clients / (pauseMs + roundTripMs)).toPrecision(2));
+  return `--rate ${rate} will not be reached, because each client waits for its answer: expect roughly ${reached} requests per second. `
+    + `Add --concurrency ${Math.ceil(10 * roundTripMs * rate / 1000)} to come close to it`;
+}
+
 /** Values for `--set`. */
 function settingsOf(args: Arguments): readonly string[] {
-  const { rate, concurrency, latency, nemesis, topology } = args;
-  const nodes = args['node-count'];
-  const clients = concurrency === undefined ? nodes : concurrency.count * (concurrency.isPerNode ? nodes ?? NODES : 1);
+  const { rate, latency, nemesis, topology } = args;
+  const clients = clientsOf(args);
   const given: readonly (readonly [name: string, value: Json | undefined])[] = [
     ['phases.chaosUs', args['time-limit'] === undefined ? undefined : Math.round(1_000_000 * args['time-limit'])],
     ['workload.clients', clients],
@@ -111,7 +134,7 @@ function settingsOf(args: Arguments): readonly string[] {
     // A request must not count as failed because its client gave up early.
     ['workload.timeoutUs', args.availability === undefined ? undefined : TIMEOUT_US],
     // Otherwise, clients would have the latency of the nodes, and could not keep their rate.
-    ['workload.latency', latency === undefined ? undefined : latencyFrom(Math.min(latency, 1))],
+    ['workload.latency', latency === undefined ? undefined : latencyFrom(Math.min(latency, CLIENT_LATENCY_MS))],
     ['network.latency', latency === undefined ? undefined : latencyFrom(latency)],
     ['nemesis', nemesis],
     ['topology', topology],
