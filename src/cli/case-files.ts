@@ -64,6 +64,8 @@ export function findCases(folder: string): readonly string[] {
 export interface SeedDraw {
   readonly system: string;
   readonly mutant: string | undefined;
+  /** The file name of the program that the nodes run. Undefined: the system has its own code. */
+  readonly program?: string | undefined;
   readonly stopAt: StopAt;
   readonly profile: string;
   /** Undefined: drawn from the seed. */
@@ -75,8 +77,8 @@ export interface SeedDraw {
 }
 
 /** Returns the file name for the case of a seed: without colons or slashes, and always the same. */
-export function caseFileName({ system, mutant, stopAt, profile, nodes, fixed, seed, search }: SeedDraw): string {
-  const words = [system, mutant ?? 'correct', profile, ...(nodes === undefined ? [] : ['nodes', String(nodes)]),
+export function caseFileName({ system, mutant, program, stopAt, profile, nodes, fixed, seed, search }: SeedDraw): string {
+  const words = [system, mutant ?? program ?? 'correct', profile, ...(nodes === undefined ? [] : ['nodes', String(nodes)]),
     ...(fixed === undefined ? [] : ['set', (hashText(JSON.stringify(fixed)) >>> 0).toString(16).padStart(8, '0')]),
     ...(stopAt === DEFAULT_STOP_AT ? [] : ['stop-at', stopAt]),
     ...(search === undefined ? ['seed'] : ['guided', String(search), 'run']), String(seed)];

@@ -26,6 +26,7 @@ import type { ProgressState } from './progress.ts';
 import type { ShrinkRequest } from './shrink-request.ts';
 import { type Shrinking, shrinkingOf } from './shrinking.ts';
 import { loadSubject } from './subject.ts';
+import { programFileOf } from './subject-name.ts';
 import { trapped } from './trap.ts';
 import { runUserCode } from './user-code.ts';
 import { tryWrite } from './whole-file.ts';
@@ -96,10 +97,10 @@ async function drive(shrinking: Shrinking, { jobs, seconds }: ShrinkRequest, out
 }
 
 /** Returns a file next to the case. For a seed, it is in the folder of campaigns. */
-function defaultFile({ case: path, profile, nodes, seed }: ShrinkRequest, testCase: Case): string {
+function defaultFile({ case: path, profile, nodes, seed, system: given }: ShrinkRequest, testCase: Case): string {
   if (path !== undefined) return shrunkName(path);
   const { plan: { system, mutant }, stopAt } = testCase;
-  const name = caseFileName({ system, mutant, stopAt, profile: profile ?? 'default', nodes, seed: seed ?? 0 });
+  const name = caseFileName({ system, mutant, program: programFileOf(given), stopAt, profile: profile ?? 'default', nodes, seed: seed ?? 0 });
   return `${DEFAULT_OUT}/${shrunkName(name)}`;
 }
 

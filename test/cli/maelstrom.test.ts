@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { written } from '../support/javascript-program.ts';
-import { folder, whitewater } from './program.ts';
+import { caseNames, folder, whitewater } from './program.ts';
 
 const ECHO = `
   const { createInterface } = require('node:readline');
@@ -125,4 +125,16 @@ test('a native program is judged in real time, and its runs are not repeatable',
   expect(stderr).toContain('can\'t be repeated');
   expect([code, campaign.seeds]).toEqual([0, 1]);
   expect(campaign.sometimes['a client was answered']).toBeGreaterThan(0);
+});
+
+describe('the cases of a program', () => {
+  const WRONG = ECHO.replace('...body,', '...body, echo: 0,');
+  const failing = (file: string, out: string, ...more: readonly string[]) =>
+    whitewater('maelstrom', '-w', 'echo', file, '--time-limit', '1', '--seeds', '1', '--jobs', '1', '--out', out, ...more);
+
+  test('have its name, so those of another program do not overwrite them', async () => {
+    const out = folder();
+    for (const name of ['one.cjs', 'two.cjs']) await failing(written({ [name]: WRONG }), out, '--shrink-attempts', '0');
+    expect(caseNames(out).map((name) => name.replace(/-set-\w+/, ''))).toEqual(['maelstrom-one.cjs-echo-seed-0.json', 'maelstrom-two.cjs-echo-seed-0.json']);
+  });
 });

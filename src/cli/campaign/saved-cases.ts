@@ -9,6 +9,7 @@ import type { Case } from '../../run/case-type.ts';
 import { caseFileName, saveCase, type SeedDraw } from '../case-files.ts';
 import { commandLine, shown } from '../invocation.ts';
 import type { StoredSettings } from '../store/settings.ts';
+import { programFileOf } from '../subject-name.ts';
 import { systemSource } from '../systems.ts';
 import { runAgain } from './advice.ts';
 import { requestOf } from './kept-request.ts';
@@ -24,9 +25,10 @@ export function savedCases(request: CampaignRequest,
   const folder = resolve(request.out);
   /** The file names of known cases, without their extensions. */
   const taken = new Set(Array.from(known, stemOf));
+  const program = programFileOf(request.system);
   const nameOf = (seed: number): string => {
     const { mutant, stopAt, nodes, fixed, guided, from } = request;
-    const name = caseFileName({ system, mutant, stopAt, profile, nodes, fixed, seed, search: guided ? from : undefined });
+    const name = caseFileName({ system, mutant, program, stopAt, profile, nodes, fixed, seed, search: guided ? from : undefined });
     const stem = stemOf(name);
     if (!taken.has(stem)) return name;
     let number = 2;
