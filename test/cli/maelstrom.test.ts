@@ -137,4 +137,13 @@ describe('the cases of a program', () => {
     for (const name of ['one.cjs', 'two.cjs']) await failing(written({ [name]: WRONG }), out, '--shrink-attempts', '0');
     expect(caseNames(out).map((name) => name.replace(/-set-\w+/, ''))).toEqual(['maelstrom-one.cjs-echo-seed-0.json', 'maelstrom-two.cjs-echo-seed-0.json']);
   });
+
+  test('are not shown with the recorded page of an earlier campaign', async () => {
+    const [file, out] = [written({ 'node.cjs': WRONG }), folder()];
+    await failing(file, out, '--shrink-attempts', '0');
+    writeFileSync(join(out, caseNames(out).join().replace(/json$/, 'recorded.html')), 'another run');
+    const { stdout } = await failing(file, out, '--shrink-attempts', '0');
+    expect(stdout).toContain('replay: ');
+    expect(stdout).not.toContain('recorded: ');
+  });
 });

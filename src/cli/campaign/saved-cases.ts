@@ -2,7 +2,7 @@
  * The cases that a campaign saves: their file names, whether the files exist, and the commands that replay
  * them.
  */
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, rmSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import type { SavedCase } from '../../campaign/summary.ts';
 import type { Case } from '../../run/case-type.ts';
@@ -36,19 +36,22 @@ export function savedCases(request: CampaignRequest,
     return `${stem}-${number}.json`;
   };
   const pathOf = (seed: number): string => join(folder, nameOf(seed));
+  /** The page of a run that can't be repeated. */
+  const pageOf = (seed: number): string => pathOf(seed).replace(/\.json$/, RECORDED);
   return {
-    folder, nameOf, pathOf,
-    /** The page of a run that can't be repeated. */
-    pageOf: (seed: number): string => pathOf(seed).replace(/\.json$/, RECORDED),
-    /** Throws if the file cannot be written. */
-    save: (seed: number, testCase: Case): void => { saveCase(folder, nameOf(seed), testCase, '--out DIR'); },
+    folder, nameOf, pathOf, pageOf,
+    /** Throws if the file cannot be written. A page with the same name belongs to the overwritten case, so it is removed. */
+    save: (seed: number, testCase: Case): void => {
+      saveCase(folder, nameOf(seed), testCase, '--out DIR');
+      rmSync(pageOf(seed), { force: true });
+    },
     find: (seed: number): SavedCase => {
       const path = pathOf(seed);
       const isThere = existsSync(path) && statSync(path).isFile();
       if (!isThere) return { file: null, replay: runAgain(request, seed) };
       const source = systemSource(request.system);
       const own = source.type !== 'name' ? ['--system', shown(source.file)] : [];
-      const page = path.replace(/\.json$/, RECORDED);
+      const page = pageOf(seed);
       return { file: shown(path), replay: commandLine('replay', shown(path), ...own), ...(existsSync(page) ? { page: shown(page) } : {}) };
     },
   };
