@@ -16,6 +16,7 @@ import { commandLine, flag } from './invocation.ts';
 import { textWidth } from './look.ts';
 import type { Output } from './output.ts';
 import { loadSubject, type Subject, type SubjectRequest } from './subject.ts';
+import { subjectName } from './subject-name.ts';
 import { trapped } from './trap.ts';
 import { runUserCode } from './user-code.ts';
 
@@ -33,7 +34,7 @@ export async function explain(request: ExplainRequest, output: Output): Promise<
   // The suggested timeline ends at the same violation.
   const stop = violation === null ? [] : ['--stop-at', request.checker === undefined ? violation.class : 'end'];
   output.result(result, () => explainText(result, {
-    subject: printable(`${system.name}${mutant === undefined ? '' : `, broken by ${mutant},`}`),
+    subject: printable(`${subjectName(system, request.system)}${mutant === undefined ? '' : `, broken by ${mutant},`}`),
     checker: request.checker,
     more: commandLine('explain', ...words, ...flag('--checker', request.checker), '--steps', 2 * Math.max(30, steps.length)),
     nodes: commandLine('replay', ...words, ...stop, '--at', violation?.event ?? 0),

@@ -22,6 +22,7 @@ import { lookOf, textWidth } from './look.ts';
 import type { Output } from './output.ts';
 import { checkPageFile, writePage } from './page-writer.ts';
 import { type Subject, subjectOf, type SubjectRequest } from './subject.ts';
+import { subjectName } from './subject-name.ts';
 import { knownSystems, loadSystem, systemSource } from './systems.ts';
 import { trapped } from './trap.ts';
 import { runUserCode } from './user-code.ts';
@@ -57,7 +58,7 @@ export async function replay(request: ReplayRequest, output: Output): Promise<Ex
   });
   const command = commandLine('replay', ...subject.words);
   const file = request.seed === undefined ? request.case ?? null : null;
-  output.result(result, () => replayText(result, {
+  output.result(result, () => replayText({ ...result, system: subjectName(subject.system, request.system) }, {
     command, judge: commandLine('check-history', request.history, '--model', 'kv'),
     verbose: !output.quiet, width: textWidth(), node: request.node ?? null, isOwnSystem: systemSource(request.system).type !== 'name',
   }, output.paint), () => replayTests(result, command, file));

@@ -26,7 +26,7 @@ import type { ProgressState } from './progress.ts';
 import type { ShrinkRequest } from './shrink-request.ts';
 import { type Shrinking, shrinkingOf } from './shrinking.ts';
 import { loadSubject } from './subject.ts';
-import { programFileOf } from './subject-name.ts';
+import { programFileOf, subjectName } from './subject-name.ts';
 import { trapped } from './trap.ts';
 import { runUserCode } from './user-code.ts';
 import { tryWrite } from './whole-file.ts';
@@ -60,7 +60,7 @@ export async function shrink(request: ShrinkRequest, output: Output): Promise<Ex
     files = runUserCode(userCode, () => trapped(() => write(result, found, system, out, request.scenario)));
   }
   output.result({ ...result, files }, () => shrinkText(result, {
-    system, mutant: testCase.plan.mutant ?? null, checker: request.checker ?? null,
+    system, name: subjectName(system, request.system), mutant: testCase.plan.mutant ?? null, checker: request.checker ?? null,
     files: [files.case, files.scenario].filter((file) => file !== null),
     longer: commandLine('shrink', ...words, ...flag('--checker', request.checker), '--attempts', 10 * request.attempts),
     next: nextCommands(files, request, testCase.plan.mutant), verbose: !output.quiet, width: textWidth(),

@@ -12,6 +12,7 @@ import { checkValues, readValues } from './fixed-values.ts';
 import { kindOfPath } from './input-files.ts';
 import { commandLine, flag, shown } from './invocation.ts';
 import { checkChecker, checkMutant, DEFAULT_STOP_AT, profileOf, swarmOptions } from './options.ts';
+import { subjectName } from './subject-name.ts';
 import { knownSystems, loadSystem, systemSource } from './systems.ts';
 import { valueWords } from './value-texts.ts';
 
@@ -89,7 +90,7 @@ function subjectOfFile(file: string, request: SubjectRequest, loaded: System, co
   if (kindOfPath(file) === 'folder') throw usageError(`${command} takes one case; ${printable(file)} is a folder`);
   const { testCase, system } = readCase(file, knownSystems(loaded), request.json);
   if (system.isRepeatable === false) {
-    throw usageError(`${command}: the runs of ${printable(system.name)} can't be repeated; its campaigns save a page for each violation (*.recorded.html)`);
+    throw usageError(`${command}: the runs of ${printable(subjectName(system, request.system))} can't be repeated; its campaigns save a page for each violation (*.recorded.html)`);
   }
   if (request.break !== undefined && request.break !== 'none') checkMutant(system, request.break);
   const { mutant: recorded, ...plan } = testCase.plan;

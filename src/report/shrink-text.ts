@@ -16,6 +16,8 @@ import { indented, wrap } from './wrap.ts';
 
 export interface ShrinkTextOptions {
   readonly system: System;
+  /** What users call the system. Absent: its own name. */
+  readonly name?: string;
   readonly mutant: string | null;
   /** The checker whose violation was requested, or null for any. */
   readonly checker: string | null;
@@ -33,8 +35,8 @@ export interface ShrinkTextOptions {
 const MOST_TOLD = 60;
 
 export function shrinkText(result: ShrinkResult, options: ShrinkTextOptions, paint: Paint): string {
-  const { system, mutant, checker, files, longer, next, verbose, width } = options;
-  const subject = `${system.name}${mutant === null ? '' : `, broken by ${mutant},`}`;
+  const { system, name = system.name, mutant, checker, files, longer, next, verbose, width } = options;
+  const subject = `${printable(name)}${mutant === null ? '' : `, broken by ${mutant},`}`;
   const { violation, before, after, attempts, complete, case: small } = result;
   if (violation === null || before === null || after === null || small === null) {
     const what = checker === null ? 'no violation' : `no violation of ${checker}`;

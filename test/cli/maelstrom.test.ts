@@ -122,7 +122,7 @@ test('a native program is judged in real time, and its runs are not repeatable',
   const file = written({ 'echo': `#!${process.execPath}\n${ECHO}` });
   chmodSync(file, 0o755);
   const { code, campaign, stderr } = await whitewater('maelstrom', '-w', 'echo', file, '--time-limit', '1', '--seeds', '1', '--json', '--out', folder());
-  expect(stderr).toContain('can\'t be repeated');
+  expect(stderr).toContain('the runs of echo can\'t be repeated');
   expect([code, campaign.seeds]).toEqual([0, 1]);
   expect(campaign.sometimes['a client was answered']).toBeGreaterThan(0);
 });
@@ -136,6 +136,13 @@ describe('the cases of a program', () => {
     const out = folder();
     for (const name of ['one.cjs', 'two.cjs']) await failing(written({ [name]: WRONG }), out, '--shrink-attempts', '0');
     expect(caseNames(out).map((name) => name.replace(/-set-\w+/, ''))).toEqual(['maelstrom-one.cjs-echo-seed-0.json', 'maelstrom-two.cjs-echo-seed-0.json']);
+  });
+
+  test.each([['explain', 'How one.cjs violates'], ['shrink', 'one.cjs violates'], ['replay', 'VIOLATED  one.cjs:']])('%s names the program', async (command, text) => {
+    const [file, out] = [written({ 'one.cjs': WRONG }), folder()];
+    await failing(file, out, '--shrink-attempts', '0');
+    const jobs = command === 'shrink' ? ['--jobs', '1'] : [];
+    expect((await whitewater(command, join(out, ...caseNames(out)), '--system', `maelstrom:${file}`, ...jobs)).stdout).toContain(text);
   });
 
   test('are not shown with the recorded page of an earlier campaign', async () => {

@@ -15,6 +15,7 @@ import type { Output } from '../output.ts';
 import type { StoredSettings } from '../store/settings.ts';
 import type { Store } from '../store/store.ts';
 import type { CampaignRow } from '../store/stored-campaign.ts';
+import { subjectName } from '../subject-name.ts';
 import { knownSystems, loadSystem, systemSource } from '../systems.ts';
 import { trapped } from '../trap.ts';
 import { runUserCode } from '../user-code.ts';
@@ -58,7 +59,7 @@ export async function newSubject(request: CampaignRequest, output: Output): Prom
     output.note(`${printable(system.name)} does not describe everything that checkers need, so these are off: ${printable(names.join(', '))}`);
   }
   if (system.isRepeatable === false) {
-    output.note(`the runs of ${printable(system.name)} can't be repeated, so they are judged and recorded, but not shrunk`);
+    output.note(`the runs of ${printable(subjectName(system, request.system))} can't be repeated, so they are judged and recorded, but not shrunk`);
   }
   if (known === undefined) return subject;
   return { ...subject, known: knownBugs(known, subject, mutant, knownSystems(system), output) };
