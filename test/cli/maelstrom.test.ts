@@ -105,6 +105,24 @@ describe('a file that is no node', () => {
     expect(await refused(written({ 'node.js': 'const a = ;' }))).toMatch(/^whitewater: \S+node\.js: it can't be loaded:\n {2}node\.js:1:11: Unexpected ";"/);
   });
 
+  test.runIf(process.platform === 'linux')('was built for another processor', async () => {
+    const file = join(folder(), 'node');
+    const header = Buffer.alloc(64);
+    header.write('\x7fELF', 'latin1');
+    header.writeUInt16LE(process.arch === 'arm64' ? 0x3e : 0xb7, 18);
+    writeFileSync(file, header, { mode: 0o755 });
+    expect(await refused(file)).toMatch(/built for Linux on a\w\w64; .*GOOS=js GOARCH=wasm go build/);
+  });
+
+  test.each([
+    ['#!/bin/sh\r\n', /Windows line break.*convert it with/],
+    ['#!/nowhere/python\n', /interpreter \/nowhere\/python, which does not exist/],
+  ])('starts with %j', async (line, message) => {
+    const file = join(folder(), 'node.py');
+    writeFileSync(file, line, { mode: 0o755 });
+    expect(await refused(file)).toMatch(message);
+  });
+
   test('was built for another target', async () => {
     const place = folder();
     writeFileSync(join(place, 'empty.wasm'), Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0));
