@@ -14,7 +14,7 @@ import { isScript, MAELSTROM, PIPE, refuseMissing } from './input-files.ts';
 import { shown } from './invocation.ts';
 import { untrapped } from './trap.ts';
 import { importModuleOfUser, member } from './user-module.ts';
-import { expectUserCode } from './user-runs.ts';
+import { expectUserCode, type LoopAdvice } from './user-runs.ts';
 import { expectCrashes } from './workers.ts';
 
 /** Parses `--system`: a path if it looks like one, otherwise a name. Default: the first built-in system. */
@@ -80,7 +80,14 @@ async function loadPiped(given: string): Promise<System> {
   return foreign(`--system ${given}`, async () => pipedLibrary(given.slice(PIPE.length)));
 }
 
-async function loadMaelstrom(file: string): Promise<System> {
+const PROGRAM_LOOP: LoopAdvice = {
+  text: 'All goroutines and callbacks of a node share one thread, so a loop that waits for another one must sleep: call time.Sleep in Go, '
+    + 'or await a timer in JavaScript',
+  source: 'docs/maelstrom.md, messages about the node',
+};
+
+/** `seconds` is the time after which code that does not return is ended. Undefined: the default. */
+export async function loadMaelstrom(file: string, seconds?: number): Promise<System> {
   refuseMissing(file, shown(file));
   (await import('../foreign/subprocess.ts')).setOutside(untrapped);
   const { loadProgram } = await import('../foreign/programs.ts');
@@ -88,7 +95,7 @@ async function loadMaelstrom(file: string): Promise<System> {
   const { maelstromSystem } = await import('../systems/maelstrom/system.ts');
   try {
     const system = maelstromSystem(await loadProgram(file));
-    expectUserCode();
+    expectUserCode(seconds, PROGRAM_LOOP);
     return system;
   } catch (error) {
     throw error instanceof ProgramLoadError ? usageError(`${shown(file)}: ${error.message.split('\n').map(printable).join('\n')}`) : error;

@@ -13,16 +13,29 @@ const LIMIT_S = 30;
 const MEMBER = 'whitewaterPartOfRun';
 const call = new Script(`globalThis.${MEMBER}()`);
 
+/** What to do about code that does not return. */
+export interface LoopAdvice {
+  /** Whole sentences, without the last full stop. */
+  readonly text: string;
+  /** Where the user can read more. */
+  readonly source: string;
+}
+
 /** From now on, a part of a run throws an `EndlessLoop` if it takes longer than this. */
-export function expectUserCode(seconds = LIMIT_S): void {
+export function expectUserCode(seconds = LIMIT_S, advice?: LoopAdvice): void {
   setTimeLimit((part) => {
     Reflect.set(globalThis, MEMBER, part);
     try {
       call.runInThisContext({ timeout: 1000 * seconds });
     } catch (error) {
-      throw isTimeout(error) ? new EndlessLoop(`its code did not return for ${seconds} seconds`) : located(error);
+      throw isTimeout(error) ? endlessLoop(seconds, advice) : located(error);
     }
   });
+}
+
+function endlessLoop(seconds: number, advice: LoopAdvice | undefined): EndlessLoop {
+  const message = `its code did not return for ${seconds} seconds`;
+  return advice === undefined ? new EndlessLoop(message) : Object.assign(new EndlessLoop(`${message}. ${advice.text}`), { source: advice.source });
 }
 
 function isTimeout(error: unknown): boolean {
