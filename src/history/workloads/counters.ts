@@ -46,7 +46,7 @@ function judgeCounter({ operations, events }: Recording): WorkloadVerdict {
     } else {
       const seen = seenBy(operation);
       const from = least.get(number) ?? 0;
-      if (seen < from || seen > called) findings.push({ name: 'impossible value', text: `a read returned ${seen}; possible were ${from} to ${called}`, operations: [number] });
+      if (seen < from || seen > called) findings.push({ name: 'impossible value', text: `a read returned ${seen}, but the adds allow only ${from === called ? from : `${from} to ${called}`}`, operations: [number] });
     }
   }
   return { type: 'judged', findings };
@@ -67,7 +67,7 @@ function judgePnCounter(recording: Recording): WorkloadVerdict {
   if (reads.length === 0) return { type: 'unknown', reason: 'the counter was not read after the last add' };
   const possible = rangesOf([...sums].sort((a, b) => a - b));
   const findings = reads.filter((number) => !sums.has(seenBy(at(operations, number)))).map((number): Finding =>
-    ({ name: 'impossible value', text: `a final read returned ${seenBy(at(operations, number))}; possible were ${possible}`, operations: [number] }));
+    ({ name: 'impossible value', text: `a final read returned ${seenBy(at(operations, number))}, but the adds allow only ${possible}`, operations: [number] }));
   return { type: 'judged', findings };
 }
 

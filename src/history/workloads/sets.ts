@@ -102,8 +102,8 @@ function judgeSetFull(recording: Recording, isLinearizable: boolean): WorkloadVe
   const isGone = ({ present, absent }: Element): boolean => present === null || at(calls, present) < at(calls, absent ?? 0);
   const lost = missing.filter(([, element]) => isGone(element));
   const stale = missing.filter(([, element]) => !isGone(element));
-  if (lost.length > 0) findings.push(missingFinding('lost', lost, IS, 'missing in the last reads, but had been there'));
-  if (isLinearizable && stale.length > 0) findings.push(missingFinding('stale', stale, WAS, 'missing in a read, but had been there before'));
+  if (lost.length > 0) findings.push(missingFinding('lost', lost, IS, 'missing from the last reads, after being acknowledged or read earlier'));
+  if (isLinearizable && stale.length > 0) findings.push(missingFinding('stale', stale, WAS, 'missing from a read, after being acknowledged or read earlier'));
   return { type: 'judged', findings };
 }
 
