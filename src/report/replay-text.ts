@@ -72,7 +72,7 @@ export function violationLines(violation: Violation, width: number, paint: Paint
   ];
 }
 
-function expectationLines({ expectation, programVersion }: ReplayResult, { width, isOwnSystem }: ReplayTextOptions,
+function expectationLines({ expectation, programVersion, verdict }: ReplayResult, { width, isOwnSystem }: ReplayTextOptions,
   paint: Paint): readonly string[] {
   if (expectation === null) return [];
   const { shown, sameDigest, signature: expected } = expectation;
@@ -82,6 +82,10 @@ function expectationLines({ expectation, programVersion }: ReplayResult, { width
   const version = isOtherVersion
     ? [paint.doubtful(`The case was recorded by version ${printable(programVersion.case)}; this is ${programVersion.here}.`)] : [];
   if (shown && sameDigest) return [...version, ...wrap(`This run is identical to the recorded one: it ${result}.`, width)];
+  if (isOwnSystem && !isOtherVersion && signature !== null && verdict === 'passed') {
+    const unchanged = 'If you have changed neither the code nor the case, the run is not deterministic (check with --verify).';
+    return wrap(`The run passes: the recorded violation ${signature} is gone. Run a campaign to test your correction with other seeds. ${unchanged}`, width);
+  }
   const outcome = shown ? `The run ${result} as expected, but it is not identical to the recorded run`
     : signature === null ? 'The run does not pass, but the recorded run did' : `The expected violation ${signature} was not found`;
   const reason = isOtherVersion ? 'The program has changed since then.'

@@ -163,6 +163,13 @@ describe('the cases of a program', () => {
     expect((await whitewater(command, join(out, ...caseNames(out)), '--system', `maelstrom:${file}`, ...jobs)).stdout).toContain(text);
   });
 
+  test('say that the violation is gone when the program is corrected', async () => {
+    const out = folder();
+    await failing(written({ 'node.cjs': WRONG }), out, '--shrink-attempts', '0');
+    const { code, stdout } = await whitewater('replay', join(out, ...caseNames(out)), '--system', `maelstrom:${written({ 'node.cjs': ECHO })}`);
+    expect([code, stdout]).toEqual([0, expect.stringMatching(/The run passes: the recorded violation \S+ is gone/)]);
+  });
+
   test('are not shown with the recorded page of an earlier campaign', async () => {
     const [file, out] = [written({ 'node.cjs': WRONG }), folder()];
     await failing(file, out, '--shrink-attempts', '0');
