@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { printable } from '../base/printable.ts';
-import { NOTHING_TO_SHRINK, type ShrinkResult, shrinkResult } from '../debug/shrink/shrink-result.ts';
+import { NOTHING_TO_SHRINK, type ShrinkResult } from '../debug/shrink/shrink-result.ts';
 import type { Advice } from '../report/advice.ts';
 import { scenarioSource } from '../report/scenario-source.ts';
 import { shrinkText } from '../report/shrink-text.ts';
@@ -25,6 +25,7 @@ import type { Output } from './output.ts';
 import type { ProgressState } from './progress.ts';
 import type { ShrinkRequest } from './shrink-request.ts';
 import { type Shrinking, shrinkingOf } from './shrinking.ts';
+import { shrunkResult } from './shrunk-result.ts';
 import { loadSubject } from './subject.ts';
 import { programFileOf, subjectName } from './subject-name.ts';
 import { trapped } from './trap.ts';
@@ -56,7 +57,7 @@ export async function shrink(request: ShrinkRequest, output: Output): Promise<Ex
   if (found !== null) {
     const shrinking = shrinkingOf(found, system, source, request.attempts);
     interrupted = await drive(shrinking, request, output);
-    result = runUserCode(userCode, () => trapped(() => shrinkResult(found, shrinking.shrinker, system)));
+    result = runUserCode(userCode, () => trapped(() => shrunkResult(found, shrinking.shrinker, system)));
     files = runUserCode(userCode, () => trapped(() => write(result, found, system, out, request.scenario)));
   }
   output.result({ ...result, files }, () => shrinkText(result, {

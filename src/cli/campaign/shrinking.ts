@@ -7,7 +7,6 @@ import { basename, dirname } from 'node:path';
 import { printable } from '../../base/printable.ts';
 import type { Finding } from '../../campaign/fold.ts';
 import { beyondCalm } from '../../debug/shrink/measure.ts';
-import { shrinkResult } from '../../debug/shrink/shrink-result.ts';
 import { LibraryOverrun } from '../../systems/library/binary/channel.ts';
 import { scenarioSource } from '../../report/scenario-source.ts';
 import type { Case } from '../../run/case-type.ts';
@@ -20,6 +19,7 @@ import type { Output } from '../output.ts';
 import { WorkerPool } from '../pool.ts';
 import type { ProgressState } from '../progress.ts';
 import { type Shrinking, shrinkingOf } from '../shrinking.ts';
+import { shrunkResult } from '../shrunk-result.ts';
 import type { CampaignWriter } from '../store/campaign-writer.ts';
 import type { StoredCampaign, StoredShrunk } from '../store/stored-campaign.ts';
 import { trapped } from '../trap.ts';
@@ -134,7 +134,7 @@ export class CampaignShrinking {
     { shrinker }: Shrinking, found: ViolatingRun, { finding: { violation }, file }: Waiting,
   ): void {
     const { system } = this.subject;
-    const { case: small, after, complete, violation: kept } = this.user(() => shrinkResult(found, shrinker, system));
+    const { case: small, after, complete, violation: kept } = this.user(() => shrunkResult(found, shrinker, system));
     if (small === null || after === null) return;
     const saved = saveCase(dirname(file), shrunkName(basename(file)), small, '--out DIR');
     const script = this.user(() => scenarioSource(small, system, kept ?? violation, { name: 'shrunk' }));

@@ -38,7 +38,9 @@ test('it is not mentioned if the wrong read has seen the latest state', async ()
 
 test('the explanation of a lost update shows both adds and both writes', async () => {
   const [file, out] = [written({ 'node.cjs': programWith(LOST_UPDATE) }), folder()];
-  await whitewater('maelstrom', '-w', 'g-counter', file, '--node-count', '2', '--time-limit', '2', '--seeds', '1', '--jobs', '1', '--out', out);
+  const { stdout } = await whitewater('maelstrom', '-w', 'g-counter', file, '--node-count', '2', '--time-limit', '2', '--seeds', '1', '--jobs', '1', '--out', out);
+  // The services are not counted.
+  expect(stdout).toContain('on 2 nodes');
   const shrunk = join(out, readdirSync(out).find((name) => name.endsWith('.shrunk.json')) ?? '');
   const story = (await whitewater('explain', shrunk, '--system', `maelstrom:${file}`)).stdout.replaceAll(/\s+/g, ' ');
   expect(story.match(/starts operation \d+ to add/g), story).toHaveLength(2);
