@@ -3,6 +3,7 @@ import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { written } from '../support/javascript-program.ts';
+import { programWith } from '../support/maelstrom.ts';
 import { caseNames, folder, whitewater } from './program.ts';
 
 const ECHO = `
@@ -51,6 +52,13 @@ describe('options have the names and the meaning of Maelstrom', () => {
     const file = written({ 'echo.cjs': ECHO.replace('console.log(', 'setTimeout(console.log, 1500, ') });
     const { code } = await whitewater('maelstrom', '-w', 'echo', file, '--availability', 'total', '--seeds', '4', '--jobs', '1', '--out', folder());
     expect(code).toBe(0);
+  });
+
+  test.each([['read-uncommitted,read-committed', 0], ['read-committed,strict-serializable', 1]])('each of %s is checked', async (levels, expected) => {
+    const file = written({ 'alone.cjs': programWith(`const store = new Map();
+      on.txn = ({ txn }) => ({ txn: txn.map(([f, k, v]) => [f, k, (f === 'w' ? store.set(k, v) : store).get(k) ?? null]) });`) });
+    const { code } = await whitewater('maelstrom', '-w', 'txn-rw-register', file, '--consistency-models', levels, '--shrink-attempts', '0', ...quick());
+    expect(code).toBe(expected);
   });
 
   test('a cluster can have 30 nodes', async () => {

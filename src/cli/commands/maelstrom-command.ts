@@ -1,6 +1,6 @@
 /** The options of `maelstrom`. They have Maelstrom's names. The command runs a campaign with them. */
 import type { ArgumentsCamelCase, InferredOptionTypes, Options, PositionalOptions } from 'yargs';
-import { TRANSACTION_LEVELS } from '../../history/transactions/transaction-levels.ts';
+import { TRANSACTION_LEVELS, type TransactionLevel } from '../../history/transactions/transaction-levels.ts';
 import type { Json } from '../../kernel/plan.ts';
 import { DEFAULT_RATE, NODES, paceOf, TIMEOUT_US } from '../../systems/maelstrom/swarm.ts';
 import { TOPOLOGIES } from '../../systems/maelstrom/topology.ts';
@@ -27,8 +27,8 @@ const own = {
   'nemesis': { requiresArg: true, coerce: optional(nemesesOf), describe: `Faults, separated by commas: ${NEMESES.join(', ')}` },
   'topology': { requiresArg: true, coerce: oneOf('--topology', 'topology', TOPOLOGIES), defaultDescription: 'grid',
     describe: `Neighbours in the workload broadcast: ${TOPOLOGIES.join(', ')}` },
-  'consistency-models': { requiresArg: true, coerce: oneOf('--consistency-models', 'level', TRANSACTION_LEVELS), defaultDescription: 'strict-serializable',
-    describe: 'What transactions must comply with (docs/transactions.md)' },
+  'consistency-models': { requiresArg: true, coerce: optional(levelsOf), defaultDescription: 'strict-serializable',
+    describe: 'Levels that transactions must comply with, separated by commas (docs/transactions.md)' },
   'availability': { requiresArg: true, coerce: optional(availabilityOf), defaultDescription: 'any', describe: 'Part of the requests that must succeed: total, or a number up to 1' },
 } as const satisfies Record<string, Options>;
 
@@ -180,6 +180,16 @@ function latencyOf(text: string): number {
 }
 
 function nemesesOf(text: string): readonly NemesisName[] {
-  const read = oneOf('--nemesis', 'fault', NEMESES);
+  return namesOf(text, oneOf('--nemesis', 'fault', NEMESES));
+}
+
+function levelsOf(text: string): TransactionLevel | readonly TransactionLevel[] {
+  const [first, ...more] = namesOf(text, oneOf('--consistency-models', 'level', TRANSACTION_LEVELS));
+  if (first === undefined) throw usageError('--consistency-models needs at least one level, such as read-committed');
+  return more.length === 0 ? first : [first, ...more];
+}
+
+/** Parses names that are separated by commas. */
+function namesOf<Name>(text: string, read: (name: string) => Name | undefined): readonly Name[] {
   return textOf(text).split(',').map((name) => name.trim()).filter((name) => name !== '').flatMap((name) => read(name) ?? []);
 }

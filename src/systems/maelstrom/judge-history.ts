@@ -1,7 +1,9 @@
 /** Judges the history of a run's clients with the model of its workload. */
 import { DEFAULT_BOUNDS } from '../../history/judge/judge.ts';
 import type { Recording } from '../../history/formats/recording.ts';
+import type { TransactionLevel } from '../../history/transactions/transaction-levels.ts';
 import { judgeRecording } from '../../history/verdicts/judge-recording.ts';
+import type { HistoryModelName } from '../../history/verdicts/model-names.ts';
 import type { ShownOperation, Verdict } from '../../history/verdicts/verdict.ts';
 import type { Finding } from './finding.ts';
 import type { MaelstromSettings } from './vocabulary.ts';
@@ -10,11 +12,19 @@ import { WORKLOADS } from './workloads/workloads.ts';
 /** A hundredth of what `check-history` uses: a campaign judges many short histories. */
 const BOUNDS = { steps: DEFAULT_BOUNDS.steps / 100, bytes: DEFAULT_BOUNDS.bytes / 4 };
 
-export function judgeHistory({ workloadName: workload, consistency }: MaelstromSettings, recording: Recording): Finding | { readonly unknown: string } | null {
+type Judgement = Finding | { readonly unknown: string } | null;
+
+export function judgeHistory({ workloadName: workload, consistency }: MaelstromSettings, recording: Recording): Judgement {
   const { model } = WORKLOADS[workload];
   if (model === null || !recording.hasOperations) return null;
+  const levels = workload.startsWith('txn') ? [consistency].flat() : [undefined];
+  const judgements = levels.map((level) => judgeAt(recording, model, level)).filter((judgement) => judgement !== null);
+  return judgements.find((judgement) => 'clause' in judgement) ?? judgements[0] ?? null;
+}
+
+function judgeAt(recording: Recording, model: HistoryModelName, level: TransactionLevel | undefined): Judgement {
   const judged = judgeRecording(recording, {
-    model, level: workload.startsWith('txn') ? consistency : undefined, initial: { type: 'value', value: null }, bounds: BOUNDS,
+    model, level, initial: { type: 'value', value: null }, bounds: BOUNDS,
     format: 'json', total: undefined, allowsNegativeBalances: false,
   });
   if (!judged.ok) return { clause: 'malformed-history', message: `The replies can't be judged: ${judged.problem.message}.` };

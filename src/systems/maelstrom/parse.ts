@@ -14,7 +14,7 @@ const settings = z.strictObject({
   services: z.int().min(1).nullable(),
   nemesis: z.array(z.enum(NEMESES)),
   topology: z.enum(TOPOLOGIES),
-  consistency: z.enum(TRANSACTION_LEVELS),
+  consistency: z.union([z.enum(TRANSACTION_LEVELS), z.array(z.enum(TRANSACTION_LEVELS)).min(1)]),
   availability: z.number().min(0).max(1),
   recoveryUs: z.int().min(0).max(600_000_000),
 });

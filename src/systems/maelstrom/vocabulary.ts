@@ -48,8 +48,8 @@ export interface MaelstromSettings {
   readonly services: NodeId | null;
   readonly nemesis: readonly NemesisName[];
   readonly topology: TopologyName;
-  /** What transactions must comply with. */
-  readonly consistency: TransactionLevel;
+  /** The level or the levels that transactions must comply with. */
+  readonly consistency: TransactionLevel | readonly TransactionLevel[];
   /** The part of the requests that must succeed, from 0 to 1. */
   readonly availability: number;
   /** How long the nodes have to exchange what they know, after all faults have ended and before the final reads. */
