@@ -113,6 +113,11 @@ describe('a file that is no node', () => {
     expect(await refused(written({ 'node.js': 'const a = ;' }))).toMatch(/^whitewater: \S+node\.js: it can't be loaded:\n {2}node\.js:1:11: Unexpected ";"/);
   });
 
+  test.each(['with (Math) max(1);', 'await 1;'])('requires a missing file after %s', async (code) => {
+    const stderr = await refused(written({ 'node.js': `${code}\nrequire('./missing');` }));
+    expect(stderr).toMatch(/it can't be loaded:\n {2}node\.js:2:9: Could not resolve "\.\/missing"\n$/);
+  });
+
   test.runIf(process.platform === 'linux')('was built for another processor', async () => {
     const file = join(folder(), 'node');
     const header = Buffer.alloc(64);

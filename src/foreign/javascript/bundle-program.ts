@@ -61,7 +61,9 @@ export async function bundleProgram(file: string): Promise<Bundle> {
   running++;
   try {
     // Only the second format allows `await` at the top level, and only the first allows everything that modules forbid.
-    return await build(false).catch(() => build(true));
+    return await build(false).catch(async (first: unknown) => build(true).catch((second: unknown) => {
+      throw usesTopLevelAwait(first) ? second : first;
+    }));
   } catch (error) {
     if (!isBuildFailure(error)) throw error;
     throw new ProgramLoadError(`it can't be loaded:\n${error.errors.slice(0, MOST_ERRORS).map(shown).join('\n')}`);
@@ -134,6 +136,11 @@ function aboutItself(text: string, path: string, entry: string): string {
 
 function shown({ text, location }: Message): string {
   return `  ${location === null ? '' : `${location.file}:${location.line}:${location.column + 1}: `}${text}`;
+}
+
+/** If a program does not, the errors of the second format may only be caused by that format. */
+function usesTopLevelAwait(error: unknown): boolean {
+  return isBuildFailure(error) && error.errors.some(({ text }) => /top-level await/i.test(text));
 }
 
 function isBuildFailure(error: unknown): error is BuildFailure {
