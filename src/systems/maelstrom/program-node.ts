@@ -2,7 +2,6 @@
  * A node that runs a program. Messages and requests become lines on its standard input, and each line that it prints becomes a
  * message, an answer to a client, or a mistake.
  */
-import { assert } from '../../base/assert.ts';
 import type { FileRecord } from '../../programs/files/files.ts';
 import { type MachineOwner, VirtualMachine } from '../../programs/machine.ts';
 import type { Process, Program } from '../../programs/program.ts';
@@ -15,11 +14,10 @@ import { LastErrors } from './last-errors.ts';
 import { LineReader } from './line-reader.ts';
 import { type Mistake, quoted } from './mistake.ts';
 import { clientName, nodeName } from './names.ts';
+import { NodeEffects } from './node-effects.ts';
+import { NodeTimers } from './node-timers.ts';
 import { lineOf } from './protocol-message.ts';
 import type { Maelstrom, MaelstromEffect, MaelstromEvent, MaelstromNode, NodeMessage, PrintedAnswer } from './vocabulary.ts';
-
-/** The operating system writes changes to the disk after this time, even if the program never asks for it. */
-const WRITE_BACK_US = 5_000_000;
 
 const encoder = new TextEncoder();
 
@@ -35,21 +33,13 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
   private readonly output = new LineReader();
   private readonly errors = new LineReader();
   private readonly lastErrors = new LastErrors();
-  /** The effects of this step. During a blocking write, they are collected here and take effect after it. */
-  private effects: MaelstromEffect[];
+  private readonly effects = new NodeEffects();
+  private readonly timers = new NodeTimers();
   private readonly firstEffects: readonly MaelstromEffect[];
   /** Lines that the process receives as soon as it has handled the previous one. */
   private next: string[] = [];
-  private readonly syncs = new Map<number, () => void>();
-  private lastSync = 0;
-  /** The process waits for its disk, and handles no events. */
-  private isWaiting = false;
-  /** A blocking write began in this step, so the step must end with a signal that lets the process continue. */
-  private hasBegunToWait = false;
+  /** Events that have come up while the process was blocked. */
   private deferred: MaelstromEvent[] = [];
-  private wakeAtUs: Micros = Infinity;
-  private isWriteBackSet = false;
-  private nowUs: Micros;
   private hasExited = false;
   private readonly sent = new Counts();
 
@@ -59,14 +49,12 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
     this.id = id;
     this.first = new FirstMessages(settings, id, nodes);
     this.interpreter = new Interpreter(id, nodes, settings);
-    this.nowUs = nowUs;
-    this.firstEffects = this.effects = [];
     this.machine = new VirtualMachine({ args: [], durable: recovered.filter(isIntact), seed: context.drawSeed?.() ?? 0 }, this);
     this.machine.setTime(nowUs, wallUs);
     this.process = program.start(this.machine);
     this.next.push(...this.first.start());
     this.feedNext();
-    this.finish();
+    this.firstEffects = this.finish(nowUs);
   }
 
   started(): readonly MaelstromEffect[] {
@@ -82,17 +70,13 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
   }
 
   step(event: MaelstromEvent): readonly MaelstromEffect[] {
-    const effects: MaelstromEffect[] = [];
-    this.effects = effects;
     if (this.mistakes.length > 0) this.mistakes = [];
     if (this.answers.length > 0) this.answers = [];
     if (this.logged.length > 0) this.logged = [];
-    this.nowUs = event.nowUs;
     this.machine.setTime(event.nowUs, event.wallUs);
     if (event.type === 'resumed' && event.signal.type === 'continue') this.resume();
     else this.handleOrDefer(event);
-    this.finish();
-    return effects;
+    return this.finish(event.nowUs);
   }
 
   /** Whether the program seldom sends such messages, as a Raft does when it votes. */
@@ -123,23 +107,17 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
   }
 
   persist(records: readonly FileRecord[], done: () => void): void {
-    const sync = ++this.lastSync;
-    this.syncs.set(sync, done);
-    this.effects.push({ type: 'persist', delta: records, then: [{ type: 'resume', signal: { type: 'synced', sync } }] });
+    this.effects.persist(records, done);
   }
 
   persistAndWait(records: readonly FileRecord[]): void {
-    const then: MaelstromEffect[] = [];
-    this.effects.push({ type: 'persist', delta: records, then });
-    this.effects = then;
-    this.isWaiting = true;
-    this.hasBegunToWait = true;
+    this.effects.persistAndWait(records);
   }
 
   // ---- Events ----
 
   private handleOrDefer(event: MaelstromEvent): void {
-    if (this.isWaiting) this.deferred.push(event);
+    if (this.effects.isBlocked) this.deferred.push(event);
     else this.handle(event);
   }
 
@@ -153,18 +131,14 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
         break;
       }
       case 'timer':
-        if (event.timer === 'wake') {
-          this.wakeAtUs = Infinity;
-          this.run(() => { this.process.wake(); });
-        } else {
-          this.isWriteBackSet = false;
-          this.writeBack();
-        }
+        this.timers.fired(event.timer);
+        if (event.timer === 'wake') this.run(() => { this.process.wake(); });
+        else this.writeBack();
         break;
       case 'resumed': {
         const { signal } = event;
         if (signal.type === 'local') this.next.push(signal.text);
-        else if (signal.type === 'synced') this.synced(signal.sync);
+        else if (signal.type === 'synced') this.run(this.effects.synced(signal.sync));
       }
     }
     this.feedNext();
@@ -172,27 +146,20 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
 
   /** The write that the process waited for is durable. It handles what has come up meanwhile, until it waits again. */
   private resume(): void {
-    this.isWaiting = false;
+    this.effects.isBlocked = false;
     this.feedNext();
     const { deferred } = this;
     this.deferred = [];
     for (const event of deferred) this.handleOrDefer(event);
   }
 
-  private synced(sync: number): void {
-    const done = this.syncs.get(sync);
-    assert(done !== undefined, 'a sync ends once', sync);
-    this.syncs.delete(sync);
-    this.run(done);
-  }
-
   private writeBack(): void {
     const delta = this.machine.files.takeRecords();
-    if (delta.length > 0) this.effects.push({ type: 'persist', delta, then: [] });
+    if (delta.length > 0) this.effects.add({ type: 'persist', delta, then: [] });
   }
 
   private feedNext(): void {
-    while (!this.isWaiting && this.next.length > 0) {
+    while (!this.effects.isBlocked && this.next.length > 0) {
       const lines = this.next;
       this.next = [];
       this.run(() => { this.process.read(encoder.encode(`${lines.join('\n')}\n`)); });
@@ -209,22 +176,14 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
     }
   }
 
-  /** After each step: sets the timers, and notices that the program has ended. */
-  private finish(): void {
-    const { process, effects } = this;
+  /** After each step: sets the timers, and notices that the program has ended. Returns the effects of the step. */
+  private finish(nowUs: Micros): readonly MaelstromEffect[] {
+    const { process, effects, timers } = this;
     if (process.exitCode !== null && !this.hasExited) this.exited(process.exitCode);
-    if (this.hasBegunToWait) effects.push({ type: 'resume', signal: { type: 'continue' } });
-    this.hasBegunToWait = false;
-    const { wakeAtUs } = process;
-    if (wakeAtUs !== this.wakeAtUs) {
-      this.wakeAtUs = wakeAtUs;
-      const delayUs = Math.max(0, Math.ceil(wakeAtUs - this.nowUs));
-      effects.push(wakeAtUs === Infinity ? { type: 'cancelTimer', timer: 'wake' } : { type: 'setTimer', timer: 'wake', minUs: delayUs, maxUs: delayUs });
-    }
-    if (!this.isWriteBackSet && this.machine.files.recordCount > 0) {
-      this.isWriteBackSet = true;
-      effects.push({ type: 'setTimer', timer: 'write-back', minUs: WRITE_BACK_US, maxUs: WRITE_BACK_US });
-    }
+    effects.continueAfterWrite();
+    effects.add(timers.wakeAt(process.wakeAtUs, nowUs));
+    if (this.unwritten > 0) effects.add(timers.writeBack());
+    return effects.take();
   }
 
   private exited(code: number): void {
@@ -246,15 +205,15 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
       case 'mistake': this.accuse(printed.mistake); break;
       case 'answer':
         this.answers.push(printed.source);
-        this.effects.push({ type: 'reply', request: printed.source.request, answer: printed.answer });
+        this.effects.add({ type: 'reply', request: printed.source.request, answer: printed.answer });
         break;
       case 'message':
         if (printed.to === this.id) {
-          this.effects.push({ type: 'resume', signal: { type: 'local', text: line } });
+          this.effects.add({ type: 'resume', signal: { type: 'local', text: line } });
           break;
         }
         this.sent.add(printed.message.type);
-        this.effects.push({ type: 'send', to: printed.to, message: this.first.awaited === null ? printed.message : { ...printed.message, isSenderStarting: true } });
+        this.effects.add({ type: 'send', to: printed.to, message: this.first.awaited === null ? printed.message : { ...printed.message, isSenderStarting: true } });
         break;
       case 'ready': {
         const next = this.first.answered(printed.id, printed.body, line);
