@@ -77,7 +77,9 @@ export interface SeedDraw {
 }
 
 /** Returns the file name for the case of a seed: without colons or slashes, and always the same. */
-export function caseFileName({ system, mutant, program, stopAt, profile, nodes, fixed, seed, search }: SeedDraw): string {
+export function caseFileName(
+  { system, mutant, program, stopAt, profile, nodes, fixed, seed, search }: SeedDraw,
+): string {
   const words = [system, mutant ?? program ?? 'correct', profile, ...(nodes === undefined ? [] : ['nodes', String(nodes)]),
     ...(fixed === undefined ? [] : ['set', (hashText(JSON.stringify(fixed)) >>> 0).toString(16).padStart(8, '0')]),
     ...(stopAt === DEFAULT_STOP_AT ? [] : ['stop-at', stopAt]),

@@ -98,7 +98,9 @@ async function drive(shrinking: Shrinking, { jobs, seconds }: ShrinkRequest, out
 }
 
 /** Returns a file next to the case. For a seed, it is in the folder of campaigns. */
-function defaultFile({ case: path, profile, nodes, seed, system: given }: ShrinkRequest, testCase: Case): string {
+function defaultFile(
+  { case: path, profile, nodes, seed, system: given }: ShrinkRequest, testCase: Case,
+): string {
   if (path !== undefined) return shrunkName(path);
   const { plan: { system, mutant }, stopAt } = testCase;
   const name = caseFileName({ system, mutant, program: programFileOf(given), stopAt, profile: profile ?? 'default', nodes, seed: seed ?? 0 });

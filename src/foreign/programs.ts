@@ -27,7 +27,7 @@ const TARGETS = [
 ] as const;
 
 /** The processors that Linux programs name in their header, and the values of `process.arch` that execute them. */
-const PROCESSORS: ReadonlyMap<number, { readonly name: string; readonly runsOn: readonly string[] }> = new Map([
+const PROCESSORS = new Map<number, { readonly name: string; readonly runsOn: readonly string[] }>([
   [0x03, { name: 'x86', runsOn: ['ia32', 'x64'] }], [0x3e, { name: 'amd64', runsOn: ['x64'] }],
   [0x28, { name: 'arm', runsOn: ['arm', 'arm64'] }], [0xb7, { name: 'arm64', runsOn: ['arm64'] }], [0xf3, { name: 'riscv64', runsOn: ['riscv64'] }],
 ]);

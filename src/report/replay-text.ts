@@ -72,8 +72,8 @@ export function violationLines(violation: Violation, width: number, paint: Paint
   ];
 }
 
-function expectationLines({ expectation, programVersion, verdict }: ReplayResult, { width, isOwnSystem }: ReplayTextOptions,
-  paint: Paint): readonly string[] {
+function expectationLines({ expectation, programVersion, verdict }: ReplayResult,
+  { width, isOwnSystem }: ReplayTextOptions, paint: Paint): readonly string[] {
   if (expectation === null) return [];
   const { shown, sameDigest, signature: expected } = expectation;
   const signature = expected === null ? null : printable(expected);

@@ -28,7 +28,8 @@ export function savedCases(request: CampaignRequest,
   const program = programFileOf(request.system);
   const nameOf = (seed: number): string => {
     const { mutant, stopAt, nodes, fixed, guided, from } = request;
-    const name = caseFileName({ system, mutant, program, stopAt, profile, nodes, fixed, seed, search: guided ? from : undefined });
+    const search = guided ? from : undefined;
+    const name = caseFileName({ system, mutant, program, stopAt, profile, nodes, fixed, seed, search });
     const stem = stemOf(name);
     if (!taken.has(stem)) return name;
     let number = 2;

@@ -10,10 +10,13 @@ import type { ServiceAnswers } from './service-answers.ts';
 const MOST_ADDS = 3;
 const MOST_SERVICE_ANSWERS = 8;
 
-export function withAdds(finding: Finding, operations: readonly RecordedOperation[], services: ServiceAnswers): Finding {
+export function withAdds(
+  finding: Finding, operations: readonly RecordedOperation[], services: ServiceAnswers,
+): Finding {
   const adds = operations.filter(({ name, result }) => name === 'add' && result !== 'fail');
   if (finding.clause !== 'impossible-value' || adds.length === 0 || adds.length > MOST_ADDS) return finding;
   const events = adds.flatMap(({ call, answer }) => [call.line, ...answer === null ? [] : [answer.line]]);
   const served = services.between(Math.min(...events), Math.max(...events));
-  return { ...finding, involves: [...finding.involves ?? [], ...events, ...served.length <= MOST_SERVICE_ANSWERS ? served : []] };
+  const shown = served.length <= MOST_SERVICE_ANSWERS ? served : [];
+  return { ...finding, involves: [...finding.involves ?? [], ...events, ...shown] };
 }

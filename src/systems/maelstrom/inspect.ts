@@ -83,20 +83,23 @@ class Inspector {
       this.checkOutput(node);
     },
     stepped: (id, event, _effects, node) => {
-      if (node.served !== undefined && node.served !== null) this.services.served(node.served, this.moment.event);
+      const { served = null } = node;
+      if (served !== null) this.services.served(served, this.moment.event);
       if (event.type === 'request') this.requests.arrived(event.request, event.command);
       this.checkOutput(node);
     },
     sent: (from, to) => { this.reached(to === this.settings.services || from === this.settings.services ? 'a service was used' : 'nodes exchanged messages'); },
     undelivered: (_from, to, { text }, _reason, sentAt) => { this.finalReads.lost(text, sentAt, to); },
     invoked: (client, operation, command) => {
-      const isFinalWrite = this.isFinal(client) && WORKLOADS[this.settings.workloadName].finalWrites?.includes(command.body) === true;
+      const { finalWrites = [] } = WORKLOADS[this.settings.workloadName];
+      const isFinalWrite = this.isFinal(client) && finalWrites.includes(command.body);
       if (isFinalWrite) this.finalWrites.asked(operation, command.body, this.moment);
       this.history.invoked(client, operation, command, this.moment.event, this.isFinal(client) && !isFinalWrite);
     },
     attempted: (client, operation, request, node) => {
       this.services.attempted(client, operation, request);
-      if (this.isFinal(client) && !this.finalWrites.has(operation)) this.finalReads.asked(operation, node, this.moment);
+      if (!this.isFinal(client) || this.finalWrites.has(operation)) return;
+      this.finalReads.asked(operation, node, this.moment);
     },
     returned: (client, operation, answer) => {
       this.services.returned(client, operation, this.moment.event);

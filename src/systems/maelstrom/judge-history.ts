@@ -14,15 +14,19 @@ const BOUNDS = { steps: DEFAULT_BOUNDS.steps / 100, bytes: DEFAULT_BOUNDS.bytes 
 
 type Judgement = Finding | { readonly unknown: string } | null;
 
-export function judgeHistory({ workloadName: workload, consistency }: MaelstromSettings, recording: Recording): Judgement {
+export function judgeHistory(
+  { workloadName: workload, consistency }: MaelstromSettings, recording: Recording,
+): Judgement {
   const { model } = WORKLOADS[workload];
   if (model === null || !recording.hasOperations) return null;
   const levels = workload.startsWith('txn') ? [consistency].flat() : [undefined];
-  const judgements = levels.map((level) => judgeAt(recording, model, level)).filter((judgement) => judgement !== null);
+  const judgements = levels.flatMap((level) => judgeAt(recording, model, level) ?? []);
   return judgements.find((judgement) => 'clause' in judgement) ?? judgements[0] ?? null;
 }
 
-function judgeAt(recording: Recording, model: HistoryModelName, level: TransactionLevel | undefined): Judgement {
+function judgeAt(
+  recording: Recording, model: HistoryModelName, level: TransactionLevel | undefined,
+): Judgement {
   const judged = judgeRecording(recording, {
     model, level, initial: { type: 'value', value: null }, bounds: BOUNDS,
     format: 'json', total: undefined, allowsNegativeBalances: false,
@@ -40,7 +44,8 @@ function findingOf({ anomalies, counterexample }: Verdict, level: string | null)
   const [first] = anomalies;
   // Each final read of a counter is an anomaly of its own. The message describes one, and an explanation only needs its answer.
   const events = first?.name === 'impossible value' ? first.operations.flatMap((i) => operations[i]?.answerLine ?? [])
-    : operations.filter(({ context }) => !context).flatMap(({ line, answerLine }) => [line, ...answerLine === null ? [] : [answerLine]]);
+    : operations.filter(({ context }) => !context)
+      .flatMap(({ line, answerLine }) => [line, ...answerLine === null ? [] : [answerLine]]);
   const what = first === undefined ? `No order of these operations is ${level ?? 'possible'}` : `${first.name}: ${first.text}`;
   return {
     clause: first?.name.replaceAll(' ', '-') ?? `not-${level ?? 'possible'}`,

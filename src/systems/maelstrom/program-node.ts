@@ -126,7 +126,8 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
       case 'message': this.next.push(...this.first.admitMessage(event.message)); break;
       case 'request': {
         const { client, body } = event.command;
-        const line = lineOf(event.request, clientName(client), nodeName(this.id), { ...body, msg_id: event.request + FIRST_REQUEST_ID });
+        const request = { ...body, msg_id: event.request + FIRST_REQUEST_ID };
+        const line = lineOf(event.request, clientName(client), nodeName(this.id), request);
         this.next.push(...this.first.admitRequest(line));
         break;
       }

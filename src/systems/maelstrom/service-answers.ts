@@ -35,7 +35,8 @@ export class ServiceAnswers {
   /** A node has printed its answer to a client. */
   answered(node: NodeId, request: RequestId): void {
     const events = this.outdatedKeys.get(node);
-    if (events !== undefined && events.size > 0) this.byRequest.set(request, { node, event: Math.max(...events.values()) });
+    if (events === undefined || events.size === 0) return;
+    this.byRequest.set(request, { node, event: Math.max(...events.values()) });
   }
 
   returned(client: number, operation: number, event: number): void {
