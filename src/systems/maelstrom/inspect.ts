@@ -98,8 +98,9 @@ class Inspector {
     },
     attempted: (client, operation, request, node) => {
       this.services.attempted(client, operation, request);
-      if (!this.isFinal(client) || this.finalWrites.has(operation)) return;
-      this.finalReads.asked(operation, node, this.moment);
+      if (!this.isFinal(client)) return;
+      if (this.finalWrites.has(operation)) this.finalWrites.attempted(operation, request);
+      else this.finalReads.asked(operation, node, this.moment);
     },
     returned: (client, operation, answer) => {
       this.services.returned(client, operation, this.moment.event);
@@ -136,12 +137,21 @@ class Inspector {
     const { workloadName } = this.settings;
     const failure = this.requests.unsupported(workloadName) ?? this.silence() ?? this.failedWrite() ?? this.availability.finding();
     if (failure !== null) this.report('answers', failure);
+    const slow = this.finalWrites.failed();
+    if (slow?.isAcknowledged === true) {
+      const advice = 'Add --availability 0, so that clients always wait five seconds';
+      this.giveUp('answers', `nodes completed "${typeIn(slow.request)}" only after the client had given up. ${advice}`);
+    }
     const recording = this.history.recording();
     const finding = this.finalReads.missing() ?? judgeHistory(this.settings, recording)
       ?? WORKLOADS[workloadName].mistakeInRun?.(recording.operations) ?? null;
     if (finding === null) return;
-    if ('unknown' in finding) this.unknowns.push({ checker: 'history', reason: finding.unknown, event: this.moment.event, timeUs: this.moment.nowUs });
+    if ('unknown' in finding) this.giveUp('history', finding.unknown);
     else this.report('history', withAdds(this.services.withOutdated(finding), recording.operations, this.services));
+  }
+
+  private giveUp(checker: CheckerId, reason: string): void {
+    this.unknowns.push({ checker, reason, event: this.moment.event, timeUs: this.moment.nowUs });
   }
 
   private silence(): Finding | null {
@@ -161,7 +171,7 @@ class Inspector {
 
   private failedWrite(): Finding | null {
     const failed = this.finalWrites.failed();
-    if (failed === null) return null;
+    if (failed === null || failed.isAcknowledged) return null;
     const { request, event, timeUs } = failed;
     const span = `from ${timeText(timeUs)} to ${timeText(this.moment.nowUs)}`;
     return {
@@ -186,6 +196,7 @@ class Inspector {
   /** Checks what a node has printed in its last step. */
   private checkOutput({ id, mistakes, answers = [] }: MaelstromNode): void {
     for (const answer of answers) {
+      this.finalWrites.printed(answer);
       this.services.answered(id, answer.request);
       const mistake = this.requests.answered(id, answer, this.moment.event);
       if (mistake !== null) this.blame(id, mistake);

@@ -50,3 +50,9 @@ test('the last requests go to the next node after an error code of the program',
     for (const type of ['read', 'write', 'cas']) on[type] = (body) => (id === 'n2' ? own[type](body) : fail(1000));`);
   expect(runMaelstrom(system, { workload: 'lin-kv', seed: 1, nodes: 3 }).violations).toEqual([]);
 });
+
+test('a node whose writes only succeed after the client has given up is not blamed', async () => {
+  const system = await systemWith('let sum = 0; on.read = () => ({ value: sum }); on.add = async ({ delta }) => { await sleep(3000); sum += delta; };');
+  const outcome = runMaelstrom(system, { workload: 'g-counter', seed: 1, nodes: 25, fixed: { workload: { timeoutUs: 1_000_000 } } });
+  expect(outcome).toMatchObject({ verdict: 'unknown', violations: [], unknown: expect.stringContaining('only after the client had given up') as string });
+});
