@@ -5,6 +5,7 @@
 import type { NodeId } from '../../../protocol.ts';
 import { type Adopted, type Configuration, membersOf } from './configuration.ts';
 import type { Entry } from './entry.ts';
+import { noteAnswers } from './heartbeat-rounds.ts';
 import type { LogIndex } from './position.ts';
 import { progressOf } from './quorum.ts';
 import type { Rules } from './rules.ts';
@@ -51,7 +52,10 @@ export function takeEffect(rules: Rules, state: RaftState): void {
   const inForce = rules.inForce(state) ?? state.adopted;
   if (inForce === state.adopted) return;
   state.adopted = inForce;
-  if (state.role === 'leader') state.progress = progressOfMembers(rules, state);
+  if (state.role !== 'leader') return;
+  state.progress = progressOfMembers(rules, state);
+  // The new voters may have confirmed the round that reads wait for. If the leader is alone, no reply would show this.
+  if (state.readRound > state.answeredRound) noteAnswers(rules, state);
 }
 
 /**
