@@ -51,21 +51,23 @@ const PROBES = [{ type: 'read', way: 'readIndex', key: PROBE_KEY, atLeast: 0 }, 
 /** If leaders are not supposed to append a no-op, every test request adds an entry of the new term. */
 const PROBES_WITHOUT_NO_OP = [WRITE, { type: 'get', key: PROBE_KEY }] as const satisfies readonly Request[];
 
-/** Clients read this many keys from each node at the end. The first ones are used most. */
-const KEYS_READ = 3;
+/** Clients read at most this many keys from each node at the end. Random plans have no more. */
+const MOST_KEYS_READ = 10;
+/** During the chaos, they read only the first keys, which are used most. */
+const BUSY_KEYS = 3;
 
 export function raftWorkload(input: unknown, settings?: RaftSettings): Parsed<Workload> {
   const parsed = parseMix(input);
   if (!parsed.ok) return parsed;
   const { value: mix } = parsed;
-  const keys = KEYS.slice(0, Math.min(mix.keys, KEYS_READ));
   const hasNoOp = settings?.noOp !== false;
+  // Without no-ops, a read waits until a client writes.
+  const lastKeys = hasNoOp ? KEYS.slice(0, Math.min(mix.keys, MOST_KEYS_READ)) : [];
   const value: Workload = {
     client: (number) => clientScript(number, mix),
     operator: (nodes) => operatorScript(nodes, mix.operator, hasNoOp),
     probes: hasNoOp ? PROBES : PROBES_WITHOUT_NO_OP,
-    // During the chaos, each round reads another key. Without no-ops, a read waits until a client writes.
-    reads: (isLast, round) => (!isLast ? [keyOf(round % keys.length)] : hasNoOp ? keys : [])
+    reads: (isLast, round) => (isLast ? lastKeys : [keyOf(round % Math.min(mix.keys, BUSY_KEYS))])
       .map((key) => ({ type: 'read', way: 'follower', key, atLeast: 0 } satisfies Request)),
   };
   return { ok: true, value };
