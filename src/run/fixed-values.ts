@@ -2,6 +2,7 @@
  * Values that a user has fixed for every run (`campaign --set`). Inserts them into a drawn plan, and adapts
  * the drawn values that depend on them.
  */
+import { MAX_US } from '../kernel/faults/fields.ts';
 import type { Fault, Json, Latency, Plan, Ppm, WorkloadSettings } from '../kernel/plan.ts';
 import type { Micros, NodeId } from '../protocol.ts';
 import { memberAt } from '../systems/parse.ts';
@@ -49,9 +50,19 @@ export function planWith(plan: Plan, { settings: _, ...fixed }: FixedValues, rea
     ...workload, pace: times === 1 ? workload.pace : slower(workload.pace, times),
     ...(isOperated ? { operator: workload.operator ?? usual } : {}),
   };
-  const base = { ...plan, workload: suited };
+  const base = { ...plan, workload: suited, phases: { ...plan.phases, calmUs: calmFor(plan, fixed, reactionUs) } };
   const merged = Object.keys(fixed).length === 0 ? base : merge(base, fixed);
   return memberAt(merged, ['workload', 'operator']) === null ? withoutOperator(merged) : merged;
+}
+
+/** The time that a system has to recover is enough for clients that wait this many of its reaction times. */
+const USUAL_WAIT = 5;
+
+/** If clients wait much longer than was drawn, their last requests need more time. */
+function calmFor({ workload, phases: { calmUs } }: Plan, fixed: FixedValues, reactionUs: Micros): Micros {
+  const fixedUs = Math.max(...['timeoutUs', 'backoffUs'].map((name) => numberAt(fixed, ['workload', name]) ?? 0));
+  const drawnUs = Math.max(workload.timeoutUs, workload.backoffUs, USUAL_WAIT * reactionUs);
+  return fixedUs <= drawnUs ? calmUs : Math.min(MAX_US, Math.ceil((calmUs * fixedUs) / drawnUs));
 }
 
 function slower({ minUs, medianUs, tailPpm, maxUs }: Latency, times: number): Latency {

@@ -17,6 +17,13 @@ function plansWith(fixed: FixedValues): readonly Plan[] {
   return raftSystem.profiles.flatMap((profile) => SEEDS.map((seed) => drawPlan(raftSystem, profile, seed, { fixed })));
 }
 
+test('clients that wait for a minute get enough time for their last requests', () => {
+  const fixed = { workload: { timeoutUs: 60_000_000 } };
+  const profile = at(raftSystem.profiles, 0);
+  const verdicts = Array.from({ length: 8 }, (_, seed) => run(drawCase(raftSystem, profile, seed, 'rule', { fixed }), raftSystem).verdict);
+  expect(verdicts).not.toContain('violated');
+});
+
 function settingsOf({ settings }: Plan): RaftSettings {
   const parsed = raftSystem.parseSettings(settings);
   if (!parsed.ok) throw new Error('the settings are wrong');
