@@ -7,7 +7,7 @@
  * A disk may write its buffers in any order until a sync has ended. No sync had ended here, so the node has
  * acknowledged none of these entries. It must ignore everything from the gap on (Raft Fig. 2). With
  * `--break gap-closed-up` it skips the unreadable record and keeps the later ones. They move to other indexes, and
- * the log no longer matches that of any leader.
+ * the log no longer matches that of any leader. With `--break gap-refused` it does not start.
  */
 import { put, scenario } from 'whitewater';
 
@@ -15,7 +15,7 @@ export default scenario({
   name: 'gap-in-a-journal',
   title: 'A node ignores records after one that was never written',
   source: 'Raft Fig. 2, §5.3',
-  brokenBy: { 'gap-closed-up': ['log-matching'] },
+  brokenBy: { 'gap-closed-up': ['log-matching'], 'gap-refused': ['starts-after-a-crash'] },
 
   play(world) {
     const cluster = world.cluster({ nodes: 3, network: 'held', decisions: { 'disk/2/crash/1/missing': 2 } });

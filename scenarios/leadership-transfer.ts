@@ -17,7 +17,10 @@ export default scenario({
   name: 'leadership-transfer',
   title: 'A leader can transfer its leadership quickly, and keeps it if the target is down',
   source: 'Raft dissertation §3.10',
-  brokenBy: { 'transfer-no-abort': [], 'transfer-no-catchup': ['leadership-transfer'], 'transfer-ignored': [], 'write-unanswered': [] },
+  brokenBy: {
+    'transfer-no-abort': [], 'transfer-no-catchup': ['leadership-transfer'], 'transfer-ignored': [], 'transfer-refused': [],
+    'transfer-unmarked': [], 'write-unanswered': [],
+  },
 
   play(world) {
     const cluster = world.cluster({ nodes: 3, latencyMs: 5, settings: { preVote: true, checkQuorum: true } });

@@ -16,7 +16,7 @@ export default scenario({
   name: 'removed-leader-steps-down',
   title: 'A leader that is removed continues to lead until its removal is committed, but does not count itself',
   source: 'Raft §6; dissertation §4.2.2',
-  brokenBy: { 'config-at-apply': ['configuration', 'commit-is-justified'] },
+  brokenBy: { 'config-at-apply': ['configuration', 'commit-is-justified'], 'change-not-made': ['changes-take-effect'] },
 
   play(world) {
     const cluster = world.cluster({ nodes: 3, network: 'held' });

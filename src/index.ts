@@ -47,6 +47,7 @@ export {
   type Configuration, type EntryId, type FollowerProgress, type LogEntry, type Meaning, type NodeContract, type NodeLog, type NodeState,
   type RecordView, type RequestView, type SnapshotState, type StatePart,
 } from './facts/contract.ts';
+export type { Wanted } from './facts/views.ts';
 export { type AvailableChecker, checkersOf, type Timing } from './facts/inspect.ts';
 export { type ConsensusSystem, defineConsensusSystem } from './systems/consensus/define.ts';
 export type {

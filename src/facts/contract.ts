@@ -167,4 +167,4 @@ export type Meaning =
   /** A part of a snapshot, after its first `offset` pieces. */
   | { readonly type: 'chunk'; readonly snapshot: EntryId; readonly offset: number };
 
-export type RequestView = Pick<Asked, 'kind' | 'way' | 'session' | 'sequence' | 'atLeast' | 'call'>;
+export type RequestView = Pick<Asked, 'kind' | 'way' | 'session' | 'sequence' | 'atLeast' | 'call' | 'wanted'>;

@@ -27,8 +27,11 @@ export class Facts {
   onBoot: Fact<[node: NodeView]> = ignored;
   /** A node crashed. `node` still shows its memory. */
   onCrash: Fact<[node: NodeView, damage: CrashDamage]> = ignored;
-  /** A node refused to start with what is on its disk. It stays down, and nobody gets its vote. */
-  onRefusedToRun: Fact<[id: NodeId]> = ignored;
+  /**
+   * A node refused to start with what is on its disk. It stays down, and nobody gets its vote. `damage`: whether the disk
+   * has a damaged record that had been synced, or else one that had not. Absent: no record is damaged.
+   */
+  onRefusedToRun: Fact<[id: NodeId, damage?: 'synced' | 'unsynced']> = ignored;
   /** A node was shut down for good. Its disk stays as it was. */
   onRetired: Fact<[node: NodeView]> = ignored;
 

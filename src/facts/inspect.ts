@@ -6,6 +6,7 @@ import type { Moment, Observer } from '../kernel/observer.ts';
 import type { Micros } from '../protocol.ts';
 import type { CheckContext, Checker, CheckerClass, Unknown, Violation } from './checker.ts';
 import { answersAfterHeal } from './checkers/answers-after-heal.ts';
+import { changesTakeEffect } from './checkers/changes-take-effect.ts';
 import { commitIsJustified } from './checkers/commit-is-justified.ts';
 import { committedIsForEver } from './checkers/committed-is-for-ever.ts';
 import { committedOnQuorum } from './checkers/committed-on-quorum.ts';
@@ -32,6 +33,7 @@ import { requestsAreAnswered } from './checkers/requests-are-answered.ts';
 import { roleChanges } from './checkers/role-changes.ts';
 import { sessionOrder } from './checkers/session-order.ts';
 import { standsForElection } from './checkers/stands-for-election.ts';
+import { startsAfterACrash } from './checkers/starts-after-a-crash.ts';
 import { stateMachineSafety } from './checkers/state-machine-safety.ts';
 import { transfersSucceed } from './checkers/transfers-succeed.ts';
 import { Checks } from './checks.ts';
@@ -143,7 +145,9 @@ const CHECKERS: readonly CheckerEntry[] = [
   { create: (context, { heartbeatUs }) => livenessAfterHeal(context, STABLE_HEARTBEATS * heartbeatUs), needs: ['requests'] },
   { create: (context, { electionTimeoutMaxUs }) => standsForElection(context, IDLE_TIMEOUTS * electionTimeoutMaxUs), needs: [] },
   { create: (context, { electionTimeoutMaxUs }) => requestsAreAnswered(context, UNANSWERED_TIMEOUTS * electionTimeoutMaxUs), needs: ['requests'] },
-  { create: transfersSucceed, needs: ['requests'] },
+  { create: (context, { electionTimeoutMinUs }) => transfersSucceed(context, electionTimeoutMinUs), needs: ['requests'] },
+  { create: changesTakeEffect, needs: ['requests'] },
+  { create: startsAfterACrash, needs: [] },
   { create: (context, { electionTimeoutMaxUs }) => answersAfterHeal(context, UNANSWERED_TIMEOUTS * electionTimeoutMaxUs), needs: ['requests'] },
 ];
 

@@ -127,7 +127,18 @@ export interface Asked {
   readonly atLeast: number;
   /** The operation as a history records it; null if histories do not record it. */
   readonly call: Call | null;
+  /**
+   * What holds when a node acknowledges this request of an operator. Null or absent: it is another request, or its effect
+   * is not checked.
+   */
+  readonly wanted?: Wanted | null;
 }
+
+/** The result of a leadership transfer, or of a change of the members. A member is a voter or a learner. */
+export type Wanted =
+  | { readonly type: 'leader'; readonly node: NodeId }
+  | { readonly type: 'member' | 'voter' | 'removed'; readonly node: NodeId }
+  | { readonly type: 'voters'; readonly voters: readonly NodeId[] };
 
 /** A value for some requests, by `Asked.id`. */
 export type ByAsked<Value> = (Value | undefined)[];

@@ -39,7 +39,7 @@ export interface Observer<V extends Vocabulary = Vocabulary> {
   /** A node has started from the records in its journal. Its effects are executed after this call. */
   booted?(node: NodeId, state: V['state'], recovered: readonly (V['record'] | Damaged)[]): void;
   /** A node refused to start from the records in its journal. */
-  refused?(node: NodeId, reason: string): void;
+  refused?(node: NodeId, reason: string, recovered?: readonly (V['record'] | Damaged)[]): void;
   crashed?(node: NodeId, kept: CrashDamage): void;
   /** The disk of a node has failed, so the node crashes. If it was up, `crashed` is called next. */
   diskFailed?(node: NodeId, failure: DiskFailure): void;

@@ -130,7 +130,7 @@ export class Simulator {
     const process = world.process(turn.node);
     if (!booted.ok) {
       process.refused = true;
-      for (const observer of world.hooks.all) observer.refused?.(process.id, booted.reason);
+      for (const observer of world.hooks.all) observer.refused?.(process.id, booted.reason, turn.context.recovered);
       return;
     }
     process.disk.repair();

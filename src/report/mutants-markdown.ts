@@ -40,6 +40,8 @@ function method({ stopAt, mutants, nodes }: MutantsResult): readonly string[] {
     `The columns *rule*, *outcome* and *client* show the number of seeds until the first violation of that class: the median of the trials, and its confidence interval (${
       confidenceText(spreads)}). *max* is the highest number of seeds that a trial needed, *events* the median number of events in all these seeds, and *time* the median time that a trial took on one thread.`,
     '',
+    'A dash means that no trial had such a violation before it ended. A question mark means that too few trials had one to give this number.',
+    '',
   ];
 }
 

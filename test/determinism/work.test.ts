@@ -16,7 +16,7 @@ const COMMITTED = {
   'random draws': 1.272,
   'digest words': 8.211,
   'facts': 2.207,
-  'listener calls': 5.087,
+  'listener calls': 5.272,
 };
 /** A small change of the runs changes the averages by less than this. */
 const TOLERANCE = 0.03;

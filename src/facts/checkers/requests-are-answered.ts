@@ -55,10 +55,12 @@ export function requestsAreAnswered({ moment, ghosts, report }: CheckContext, li
     },
     onAnswered(node, asked) {
       const place = waiting.findIndex((each) => each.asked === asked && each.node === node);
-      if (place > 0) waiting.splice(place, 1);
-      if (place !== 0) return;
-      restartNow();
-      waiting.shift();
+      if (place === 0) {
+        restartNow();
+        waiting.shift();
+      } else if (place > 0) {
+        waiting.splice(place, 1);
+      }
     },
     onAppend(_node, index) {
       if (waiting.length > 0 && index <= (waiting[0]?.behind ?? 0) + 1) restartNow();

@@ -276,6 +276,6 @@ export class JournalMirror implements JournalView {
   }
 }
 
-function isDamaged(record: unknown): record is Damaged {
+export function isDamaged(record: unknown): record is Damaged {
   return typeof record === 'object' && record !== null && 'type' in record && record.type === 'damaged';
 }

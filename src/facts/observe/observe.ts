@@ -8,6 +8,7 @@ import type { FaultAction } from '../../kernel/plan.ts';
 import type { Effect, NodeEvent, NodeId } from '../../protocol.ts';
 import type { Meaning, NodeContract } from '../contract.ts';
 import type { Facts } from '../facts.ts';
+import { isDamaged } from './journal-mirror.ts';
 import { type Mirror, Mirrors } from './mirrors.ts';
 import { observeClients } from './observe-clients.ts';
 import { hashOf, hashValue, type PrefixHashOf } from './prefix-log.ts';
@@ -86,8 +87,10 @@ function observeNodes(
     booted(id, state, recovered) {
       mirrors.boot(id, state, recovered);
     },
-    refused(id) {
-      facts.onRefusedToRun(id);
+    refused(id, _reason, recovered = []) {
+      const damaged = recovered.filter(isDamaged);
+      if (damaged.length === 0) facts.onRefusedToRun(id);
+      else facts.onRefusedToRun(id, damaged.some(({ synced }) => synced) ? 'synced' : 'unsynced');
     },
     crashed(id, damage) {
       const { node } = mirrors.of(id);

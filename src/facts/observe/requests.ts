@@ -118,8 +118,8 @@ export class Requests {
 
 /** Spreading `view` would be several times slower, and each operation needs this. */
 function createAsked(id: number, client: number | null, number: number, view: RequestView): Asked {
-  const { kind, way, session, sequence, atLeast, call } = view;
-  return { id, client, number, kind, way, session, sequence, atLeast, call };
+  const { kind, way, session, sequence, atLeast, call, wanted = null } = view;
+  return { id, client, number, kind, way, session, sequence, atLeast, call, wanted };
 }
 
 function note<Key>(asked: Map<Key, Asked | null>, command: Key, by: Asked): void {

@@ -4,7 +4,7 @@
  */
 import { unreachable } from '../../base/assert.ts';
 import type { Meaning, NodeContract, RequestView } from '../../facts/contract.ts';
-import type { AskedKind } from '../../facts/views.ts';
+import type { AskedKind, Wanted } from '../../facts/views.ts';
 import type { Call } from '../../history/judge/models.ts';
 import type { Message } from './node/messages.ts';
 import type { Raft } from './node/state.ts';
@@ -49,10 +49,20 @@ function meaningOf(message: Message): Meaning | null {
 function requestOf(command: Raft['command']): RequestView {
   if (command?.type === 'inSession') {
     const { session, sequence, operation } = command;
-    return { kind: 'operation', way: 'log', session, sequence, atLeast: 0, call: callOf(operation) };
+    return { kind: 'operation', way: 'log', session, sequence, atLeast: 0, call: callOf(operation), wanted: null };
   }
   const [way, atLeast] = command?.type === 'read' ? [command.way, command.atLeast] : ['log' as const, 0];
-  return { kind: kindOf(command), way, session: 0, sequence: 0, atLeast, call: callOf(command) };
+  const kind = kindOf(command);
+  const wanted = kind === 'change' || kind === 'transfer' ? wantedBy(command) : null;
+  return { kind, way, session: 0, sequence: 0, atLeast, call: callOf(command), wanted };
+}
+
+function wantedBy(command: Raft['command']): Wanted | null {
+  if (command?.type === 'transferLeadership') return { type: 'leader', node: command.to };
+  if (command?.type === 'addLearner') return { type: 'member', node: command.node };
+  if (command?.type === 'addVoter' || command?.type === 'promoteLearner') return { type: 'voter', node: command.node };
+  if (command?.type === 'removeNode') return { type: 'removed', node: command.node };
+  return command?.type === 'changeVoters' ? { type: 'voters', voters: command.voters } : null;
 }
 
 /** The operation on the key-value store as a history records it. */

@@ -49,6 +49,17 @@ export const journalMutants = sharing({ area: 'snapshot-and-storage' }, [
     recall: skipGap,
   },
   {
+    id: 'gap-refused',
+    difficulty: 'easy',
+    explanation: 'A node takes a damaged record for a failed disk unless it is the last one. So it never starts again after a crash that has left a gap among records that were not durable.',
+    source: 'Raft §2; Fig. 2, "Persistent state on all servers"',
+    profile: 'crashes',
+    needs: { faults: ['lost-write'] },
+    recall: (found) => ({
+      journal: found.map((record, i) => (record.type === 'damaged' && i < found.length - 1 ? { ...record, synced: true } : record)),
+    }),
+  },
+  {
     id: 'log-rewritten',
     difficulty: 'medium',
     explanation: 'To trim its log, a node deletes it and then writes the remaining entries again. A crash between the two writes loses entries that the node has acknowledged.',

@@ -1,7 +1,11 @@
 /** Bugs that damage nothing: something that should happen never does, or much too late. */
 import type { Answer } from '../../../protocol.ts';
+import type { Request, Result } from '../node/command.ts';
+import { reply } from '../node/effects.ts';
 import { rules } from '../node/rules.ts';
-import { type RaftEffect, sharing } from './raft-variant.ts';
+import type { RaftState } from '../node/state.ts';
+import { rewrite } from './common-bugs.ts';
+import { type Around, type RaftEffect, sharing } from './raft-variant.ts';
 
 export const silenceMutants = sharing({ area: 'election' }, [
   {
@@ -76,7 +80,52 @@ export const silenceMutants = sharing({ area: 'election' }, [
     needs: { features: ['transfer'] },
     rules: { mayTakeOver: () => false },
   },
+  {
+    id: 'transfer-refused',
+    area: 'reads-clients-transfer',
+    difficulty: 'easy',
+    explanation: 'A leader does not recognise the target as a voter, so it refuses every transfer.',
+    source: 'dissertation §3.10',
+    profile: 'transfers',
+    needs: { features: ['transfer'] },
+    around: answerAtOnce('transferLeadership', () => ({ type: 'fail', reason: 'target-is-not-a-voter' })),
+  },
+  {
+    id: 'transfer-unmarked',
+    area: 'reads-clients-transfer',
+    difficulty: 'medium',
+    explanation: 'The vote requests after a transfer do not say that the leader has asked for them. Voters that hear from the leader ignore them, so the target loses.',
+    source: 'dissertation §4.2.3',
+    profile: 'transfers',
+    needs: { features: ['transfer', 'checkQuorum'] },
+    around: rewrite((effect) => [withoutTransferMark(effect)]),
+  },
+  {
+    id: 'change-not-made',
+    area: 'membership',
+    difficulty: 'easy',
+    explanation: 'A leader acknowledges the removal of a node, but never appends the new configuration.',
+    source: 'dissertation §4.1',
+    profile: 'membership',
+    needs: { features: ['membership'] },
+    around: answerAtOnce('removeNode', ({ commitIndex }) => ({ type: 'ok', result: { index: commitIndex, value: null } })),
+  },
 ]);
+
+/** A leader answers requests of this type without handling them. */
+function answerAtOnce(type: Request['type'], answer: (state: RaftState) => Answer<Result>): Around {
+  return (state, event, step, tookEffect) => {
+    if (event.type !== 'request' || event.command?.type !== type || state.role !== 'leader') return step(event);
+    tookEffect();
+    return [reply(event.request, answer(state))];
+  };
+}
+
+function withoutTransferMark(effect: RaftEffect): RaftEffect {
+  if (effect.type === 'persist') return { ...effect, then: effect.then.map(withoutTransferMark) };
+  if (effect.type !== 'send' || effect.message.type !== 'requestVote') return effect;
+  return { ...effect, message: { ...effect.message, transfer: false } };
+}
 
 function isResult(effect: RaftEffect): effect is RaftEffect & { readonly type: 'reply'; readonly answer: Answer & { readonly type: 'ok' } } {
   return effect.type === 'reply' && effect.answer.type === 'ok';
