@@ -47,13 +47,17 @@ export class ClientLinks {
   /** Sends a request. Returns whether it arrives twice. */
   send(client: Client, node: NodeId, request: RequestId, command: Json): boolean {
     this.waiting[request] = client;
-    const { lost, delayUs, duplicated } = client.choices.decide(requestFate, ++client.requests, this.odds);
+    const fate = client.choices.decide(requestFate, ++client.requests, this.odds);
+    const { lost, delayUs, duplicated } = fate;
     const near = this.near(client);
     if (lost || (near !== null && this.host.isCut(near, node))) return false;
     this.host.request(node, request, command, delayUs);
+    if (!duplicated) return false;
+    // An operator's commands have no session. A late copy could undo the operator's later changes.
+    const laterUs = client.character.role === 'client' ? fate.duplicateDelayUs : delayUs;
     // The client does not wait for the answer to the copy, so the copy has a number of its own.
-    if (duplicated) this.host.request(node, this.nextRequest(), command, 2 * delayUs);
-    return duplicated;
+    this.host.request(node, this.nextRequest(), command, delayUs + laterUs);
+    return true;
   }
 
   /** The client no longer waits for the answer to this request. */

@@ -220,7 +220,8 @@ describe('a table of decisions', () => {
     }
     expect([...kinds].sort()).toEqual([
       'client/N/answer/N/delay', 'client/N/answer/N/lost', 'client/N/operation/N', 'client/N/pace/N',
-      'client/N/request/N/delay', 'client/N/request/N/duplicated', 'client/N/request/N/lost',
+      'client/N/request/N/delay', 'client/N/request/N/duplicateDelay', 'client/N/request/N/duplicated',
+      'client/N/request/N/lost',
       'disk/N/crash/N/missing', 'disk/N/crash/N/survivors', 'disk/N/crash/N/torn', 'disk/N/sync/N/time',
       ...['answer', 'forward'].flatMap((kind) => ['delay', 'duplicateDelay', 'duplicated', 'fragile', 'lost']
         .map((what) => `net/N/${kind}/N/${what}`)),

@@ -36,6 +36,12 @@ describe('between a client and the nodes', () => {
     expect(played.find('returned 1/1 ')).toEqual([expect.stringContaining('1020 returned 1/1 {"type":"ok"')]);
   });
 
+  test('a duplicate can arrive after the next operation of its client', () => {
+    const played = serve({}, { 'client/1/request/1/duplicated': true, 'client/1/request/1/duplicateDelay': 1500 });
+    expect(played.find('stepped', 'request #2 ').map(timeOf)).toEqual([2510]);
+    expect(timeOf(played.find('returned 1/2 ')[0])).toBeLessThan(2510);
+  });
+
   test('losses and duplicates are as frequent as the plan says', () => {
     const count = (workload: Partial<WorkloadSettings>): readonly number[] => {
       const played = play({}, {

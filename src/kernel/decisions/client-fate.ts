@@ -2,7 +2,7 @@
  * What happens to a request or an answer between a client and a node: whether it is lost, when it arrives, and
  * whether a request arrives twice. All of it follows from one draw.
  */
-import { follows } from '../../base/random.ts';
+import { follows, mix32 } from '../../base/random.ts';
 import type { Micros } from '../../protocol.ts';
 import type { Latency, Ppm } from '../plan.ts';
 import { duration } from '../words.ts';
@@ -13,8 +13,10 @@ import { flag, time } from './ranges.ts';
 export type ClientFate = {
   readonly lost: boolean;
   readonly delayUs: Micros;
-  /** Only of requests. The second copy takes twice as long. */
+  /** Only of requests. */
   readonly duplicated: boolean;
+  /** How much later than the request its duplicate arrives. The client may be several operations ahead by then. */
+  readonly duplicateDelayUs: Micros;
 };
 
 export interface ClientOdds {
@@ -23,30 +25,40 @@ export interface ClientOdds {
   readonly duplicatePpm: Ppm;
 }
 
+/** A duplicate is late by 1, 2, 4, ... times the delay of its request. This is the number of these factors. */
+const DOUBLINGS = 8;
+
 type FateDecision = CombinedDecision<ClientOdds, ClientFate>;
 
 const drawn: Pick<FateDecision, 'draw' | 'idle'> = {
   draw({ stream }, { latency, lossPpm, duplicatePpm }) {
     const word = stream.next();
-    return {
-      lost: follows(word, 0x6a09e667, lossPpm),
-      delayUs: delayFrom(word, latency),
-      duplicated: follows(word, 0x2c1b3c6d, duplicatePpm),
-    };
+    const delayUs = delayFrom(word, latency);
+    const duplicated = follows(word, 0x2c1b3c6d, duplicatePpm);
+    const doublings = duplicated ? (mix32(word ^ 0x1f83d9ab) >>> 0) % DOUBLINGS : 0;
+    const duplicateDelayUs = delayUs * 2 ** doublings;
+    return { lost: follows(word, 0x6a09e667, lossPpm), delayUs, duplicated, duplicateDelayUs };
   },
-  idle: ({ latency: { medianUs } }) => ({ lost: false, delayUs: medianUs, duplicated: false }),
+  idle: ({ latency: { medianUs } }) =>
+    ({ lost: false, delayUs: medianUs, duplicated: false, duplicateDelayUs: medianUs }),
 };
 
 const requestLost = part('request', 'lost');
 const requestDelay = delay('request');
-const duplicated = part('request', 'duplicated');
+const requestDuplicated = part('request', 'duplicated');
+const duplicateDelay: NamedValue = {
+  subject: 'client or probe', name: (n) => `request/${n}/duplicateDelay`, range: time, isNoExample: true,
+  describe: (value, parts) =>
+    `the duplicate of the ${parts.nth} request ${of('request', parts)} arrives ${duration(Number(value))} later`,
+};
 
 export const requestFate: FateDecision = {
   ...drawn,
   settle: (fate, fix) => ({
     lost: fix(requestLost, fate.lost),
     delayUs: fix(requestDelay, fate.delayUs),
-    duplicated: fix(duplicated, fate.duplicated),
+    duplicated: fix(requestDuplicated, fate.duplicated),
+    duplicateDelayUs: fix(duplicateDelay, fate.duplicateDelayUs),
   }),
 };
 
@@ -59,7 +71,9 @@ export const answerFate: FateDecision = {
     ({ ...fate, lost: fix(answerLost, fate.lost), delayUs: fix(answerDelay, fate.delayUs) }),
 };
 
-export const clientFateValues: readonly NamedValue[] = [requestDelay, answerDelay, requestLost, answerLost, duplicated];
+export const clientFateValues: readonly NamedValue[] = [
+  requestDelay, answerDelay, requestLost, answerLost, requestDuplicated, duplicateDelay,
+];
 
 type What = 'request' | 'answer';
 
