@@ -7,6 +7,9 @@ import { rules } from '../node/rules.ts';
 import type { RaftState } from '../node/state.ts';
 import { type RaftEffect, sharing } from './raft-variant.ts';
 
+/** A client that tries the nodes in turn has no attempts left before it has asked one node so often. */
+const MOST_WAITING_ATTEMPTS = 5;
+
 export const lateMessageMutants = sharing({ area: 'reads-clients-transfer' }, [
   {
     id: 'stale-ack',
@@ -79,6 +82,35 @@ export const lateMessageMutants = sharing({ area: 'reads-clients-transfer' }, [
         tookEffect();
       }
       return effects;
+    },
+  },
+  {
+    id: 'gives-in-to-retries',
+    difficulty: 'medium',
+    explanation: 'A leader that gets no confirmation for a read answers it from its own state after the client has repeated it several times.',
+    source: 'dissertation §6.4, step 3; §6.2',
+    profile: 'reads',
+    needs: { features: ['reads'], faults: ['clog', 'partition'] },
+    around: (state, event, step, tookEffect) => {
+      if (event.type !== 'request' || event.command?.type !== 'read' || event.command.way === 'follower') return step(event);
+      const attempts = state.pendingReads.filter(({ asker }) => asker.type === 'client' && asker.read === event.command);
+      if (attempts.length < MOST_WAITING_ATTEMPTS) return step(event);
+      tookEffect();
+      return step({ ...event, command: { ...event.command, way: 'stale' } });
+    },
+  },
+  {
+    id: 'late-copy-executed',
+    difficulty: 'medium',
+    explanation: 'A session forgets an operation when the client has its answer. A copy of the request that arrives after that is executed again.',
+    source: 'dissertation §6.3',
+    profile: 'sessions',
+    needs: { features: ['sessions'], faults: ['client-duplication'] },
+    rules: {
+      standingInSession: (session, { sequence }) => {
+        if (session === undefined) return 'expired';
+        return session.replies.has(sequence) ? 'repeated' : 'new';
+      },
     },
   },
   {

@@ -79,7 +79,7 @@ export interface RaftNeeds {
 /** The kinds of faults that some bug needs. */
 export type FaultName =
   | 'crash' | 'pause' | 'partition' | 'one-way-cut' | 'clog' | 'slow-disk' | 'drift' | 'fire-timer' | 'loss' | 'duplication'
-  | 'heavy-tail' | 'torn-write' | 'lost-write' | 'blocking-disk';
+  | 'heavy-tail' | 'torn-write' | 'lost-write' | 'blocking-disk' | 'client-duplication';
 
 /** What runs of Raft may use beyond elections and replication. */
 export type RaftFeature =

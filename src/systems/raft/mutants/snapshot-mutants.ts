@@ -2,7 +2,8 @@
 import type { Log } from '../node/log.ts';
 import type { AppendEntries } from '../node/messages.ts';
 import { rules, type Rules } from '../node/rules.ts';
-import { sharing } from './raft-variant.ts';
+import type { RaftState } from '../node/state.ts';
+import { type Around, type RaftEvent, sharing } from './raft-variant.ts';
 
 /** A leader whose log no longer contains the next entry for a follower sends a message without entries. */
 const sendsWhatIsLeft: Partial<Rules> = {
@@ -85,6 +86,17 @@ export const snapshotMutants = sharing({ area: 'snapshot-and-storage' }, [
     },
   },
   {
+    id: 'heartbeat-cancels-snapshot',
+    difficulty: 'medium',
+    explanation: 'A follower loads a snapshot in the background, and gives up if a heartbeat arrives meanwhile. On a link that keeps its order, the heartbeat that was sent with the snapshot always does.',
+    source: 'Raft Fig. 13; dissertation §5.1',
+    profile: 'snapshots',
+    // Only the first chunk is sent together with a heartbeat.
+    settings: { snapshotChunkBytes: 1_000_000 },
+    needs: { features: ['snapshots'] },
+    around: loadSnapshotsUntilHeartbeat(),
+  },
+  {
     id: 'empty-ae-for-snapshot',
     area: 'replication',
     difficulty: 'hard',
@@ -110,6 +122,26 @@ export const snapshotMutants = sharing({ area: 'snapshot-and-storage' }, [
     },
   },
 ]);
+
+/** A follower handles a chunk a little later, or never if an AppendEntries message comes in between. */
+function loadSnapshotsUntilHeartbeat(): Around {
+  const loading = new WeakMap<RaftState, RaftEvent>();
+  return (state, event, step, tookEffect) => {
+    if (event.type === 'timer' && event.timer === 'load') {
+      const chunk = loading.get(state);
+      loading.delete(state);
+      return chunk === undefined ? [] : step({ ...chunk, nowUs: event.nowUs });
+    }
+    const received = event.type === 'message' ? event.message.type : null;
+    if (received === 'installSnapshot') {
+      loading.set(state, event);
+      const loadUs = Math.ceil(state.settings.heartbeatUs / 2);
+      return [{ type: 'setTimer', timer: 'load', minUs: loadUs, maxUs: loadUs }];
+    }
+    if (received === 'appendEntries' && loading.delete(state)) tookEffect();
+    return step(event);
+  };
+}
 
 /** Whether a request starts at the beginning of the log, although this log has been compacted. */
 function startsOver(log: Log, { prevLogIndex }: AppendEntries): boolean {
