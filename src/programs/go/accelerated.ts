@@ -1,5 +1,6 @@
 /** Changes a Go program so that it does the same in less time. */
 import { directCalls } from './direct-calls.ts';
+import { largeStacks } from './large-stacks.ts';
 import { reusableMemory } from './reusable-memory.ts';
 import { functionNumbers, importedFunctions, sectionsOf, tableStart, withInstructions } from './wasm-format.ts';
 
@@ -14,7 +15,7 @@ export function accelerated(module: Uint8Array): Uint8Array {
   if (wasmWrite < 0 || table === null || read === undefined || handleEvent === undefined) return module;
   // Go knows functions by their places in the table, which have the order of their numbers.
   const addressOfRead = (table + read - imports.length) * 0x1_0000;
-  const changes = { ...directCalls({ wasmWrite, handleEvent, addressOfRead }), ...reusableMemory() };
+  const changes = { ...directCalls({ wasmWrite, handleEvent, addressOfRead }), ...reusableMemory(), ...largeStacks() };
   // Programs contain only the functions that they use.
   return withInstructions(module, sections, new Map(Object.entries(changes).flatMap(([name, code]) => {
     const number = numbers.get(name);

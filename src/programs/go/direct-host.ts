@@ -40,7 +40,7 @@ export function callDirectly(host: DirectHost, memory: GoMemory, operation: numb
 
 function callStream({ machine, input, isNested }: DirectHost, memory: GoMemory, operation: number, at: number, file: number): number {
   if (operation === OPERATION.write && (file === 1 || file === 2)) {
-    const bytes = memory.slice(at + SLICE).slice();
+    const bytes = memory.slice(at + SLICE);
     machine.print(file, bytes);
     return succeed(memory, at + 40, bytes.length);
   }

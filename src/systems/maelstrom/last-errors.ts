@@ -8,7 +8,7 @@ const REASON_LINES = 12;
 
 export class LastErrors {
   private count = 0;
-  private last: readonly string[] = [];
+  private readonly last: string[] = [];
   /** The lines from the last reason on. `start` is the number of lines before them. */
   private reason: { readonly start: number; readonly lines: string[] } | null = null;
 
@@ -17,8 +17,8 @@ export class LastErrors {
       if (REASON.test(line)) this.reason = { start: this.count, lines: [] };
       if (this.reason !== null && this.reason.lines.length < REASON_LINES) this.reason.lines.push(line);
       this.count++;
+      if (this.last.push(line) > LAST_LINES) this.last.shift();
     }
-    this.last = [...this.last, ...lines].slice(-LAST_LINES);
   }
 
   /** The reason of a crash and the last lines, with a mark wherever lines are missing. */

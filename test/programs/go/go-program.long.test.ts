@@ -60,6 +60,12 @@ describe.runIf(everythingFile !== null)('with the Go compiler,', () => {
     expect(outputs).toEqual([expected, true, true, true, expected, true, expected]);
   });
 
+  test('the stack of a goroutine moves only if it needs more than 8 KiB', () => {
+    const unchanged = goProgram(new WebAssembly.Module(readFileSync(everythingFile ?? '')));
+    expect(completed(unchanged, new TestMachine({ args: ['stack'] })).output).toContain('4 true');
+    expect(run('stack').output).toBe('0 false\n4 false\n64 true\n');
+  });
+
   test('a process that was stopped does nothing, even if a sync is completed', () => {
     const machine = new TestMachine({ args: ['files'] });
     const process = everything.start(machine);

@@ -54,7 +54,7 @@ export class NodeMachine implements Machine {
   }
 
   print(stream: 1 | 2, bytes: Uint8Array): void {
-    if (stream === 1) this.lastOutput = bytes;
+    if (stream === 1) this.lastOutput = bytes.slice();
     else if (this.printed.length < KEPT_CHARACTERS) this.printed += decoder.decode(bytes);
   }
 
