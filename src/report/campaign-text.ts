@@ -35,12 +35,13 @@ export function headLines(summary: CampaignSummary, width: number, paint: Paint)
   const { word, tone } = campaignVerdict(summary);
   const noun = nounOf(summary);
   const range = seeds === 0 ? `no ${noun}` : `${counted(seeds, noun)} (${firstSeed} to ${firstSeed + seeds - 1})`;
-  const perSecond = wallSeconds > 0 ? Math.round(seeds / wallSeconds) : 0;
+  const rate = wallSeconds > 0 ? seeds / wallSeconds : 0;
+  const perSecond = rate < 10 ? rate.toFixed(2) : grouped(Math.round(rate));
   return [
     `${paint.bold(paint[tone](word))}  ${what}${summary.interrupted ? paint.doubtful('  (interrupted)') : ''}`,
     `${range}: ${grouped(summary.passed)} passed, ${failedWords(summary)}, ${grouped(summary.unknown)} unknown`,
     `${counted(summary.events, 'event')} in ${grouped(summary.virtualSeconds)} virtual seconds; took ${wallSeconds.toFixed(1)} s: `
-      + `${grouped(perSecond)} ${noun}s/s, ${grouped(summary.eventsPerSecond)} events/s`,
+      + `${perSecond} ${noun}s/s, ${grouped(summary.eventsPerSecond)} events/s`,
     ...(set.length === 0 ? [] : wrap(`settings: ${set.map(printable).join(', ')}`, width)),
     ...guidanceLines(summary),
     ...placeRemarks(summary).flatMap((line) => wrap(printable(line), width)).map(paint.doubtful),
