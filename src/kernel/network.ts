@@ -56,6 +56,8 @@ export class Link {
   /** Messages that were sent before this number of cuts belong to an earlier connection, and are lost. */
   firstCuts = 0;
   clogs = 0;
+  /** What faults add to the delay of each message. */
+  extraUs: Micros = 0;
   waiting: Envelope[] = [];
   readonly ordinary: Channel = { lastArrivalUs: 0, busyUntilUs: 0 };
   readonly bulk: Channel = { lastArrivalUs: 0, busyUntilUs: 0 };
@@ -125,7 +127,8 @@ export class Network {
     const kind = message.type;
     const ordinal = this.named ? link.nextOrdinal(kind) : 0;
     const fate = link.choices.decide(messageFate, ordinal, settings, kind);
-    const { lost, fragile, delayUs, duplicated, duplicateDelayUs } = fate;
+    const { lost, fragile, duplicated, duplicateDelayUs } = fate;
+    const delayUs = fate.delayUs + link.extraUs;
     const envelope: Envelope = {
       type: 'message', from, to, message, link, name: ordinal === 0 ? '' : `${from}>${to}/${kind}/${ordinal}`,
       fragile, cutsAtSend: link.cuts, cause, dropped: false,
@@ -208,7 +211,7 @@ export class Network {
    */
   calm(nowUs: Micros): void {
     const { fifo, latency: { medianUs } } = this.settings;
-    if (fifo) for (const link of this.links.flat()) if (link.ordinary.lastArrivalUs > nowUs + 2 * medianUs) reconnect(link);
+    if (fifo) for (const link of this.all()) if (link.ordinary.lastArrivalUs > nowUs + 2 * medianUs) reconnect(link);
     this.settings = copyOf({ ...this.settings, lossPpm: 0, duplicatePpm: 0, latency: { ...this.settings.latency, tailPpm: 0 } });
   }
 
@@ -235,6 +238,10 @@ export class Network {
     const link = this.links[from]?.[to];
     assert(link !== undefined, 'no such link', from, to);
     return link;
+  }
+
+  all(): readonly Link[] {
+    return this.links.flat();
   }
 
   private launch(envelope: Envelope, arrivalUs: Micros): void {

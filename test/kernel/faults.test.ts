@@ -73,6 +73,10 @@ const examples: { readonly [type in FaultAction['type']]: Example } = {
     during(lines, 'stepped 1 message').length > 0 && during(lines, 'stepped 2 message').length > 0 },
   clog: { action: { type: 'clog', from: 2, to: 1, forUs }, shows: (lines) =>
     silent([2, 1])(lines) && lines.filter((line) => line.startsWith(`${END_US} stepped 1 message`)).length > 3 },
+  lag: { action: { type: 'lag', from: 2, to: 1, extraUs: 2 * forUs, forUs }, shows: (lines) => {
+    const arrivals = lines.filter((line) => line.includes('stepped 1 message') && line.includes('from=2')).map(timeOf);
+    return !arrivals.some((us) => us > AT_US + 1000 && us < END_US) && arrivals.some((us) => us >= END_US);
+  } },
   clogNode: { action: { type: 'clogNode', node: 1, forUs }, shows: (lines) =>
     silent([2, 1], [3, 1], [1, 2], [1, 3])(lines)
     && [2, 3].every((from) => lines.some((line) => line.startsWith(`${END_US} stepped 1 message`) && line.includes(`from=${from}`))) },
@@ -435,6 +439,31 @@ describe('what has happened to a disk', () => {
     expect(struck.find('fault')[0]).toBe(`1100 fault ${action.type} 1`);
     const since = (lines: Lines): Lines => lines.filter((line) => timeOf(line) >= 1100 && !line.includes('fault'));
     expect(since(struck.lines)).not.toEqual(since(spared.lines));
+  });
+});
+
+describe('a lagging link', () => {
+  const twice: Strings = {
+    boot: (id) => (id === 1 ? [{ type: 'setTimer', timer: 'send', minUs: 1000, maxUs: 1000 }] : []),
+    step: (id, { nowUs }) => (id !== 1 ? [] : [
+      { type: 'send', to: 2, message: { type: nowUs === 1000 ? 'first' : 'second' } },
+      ...(nowUs === 1000 ? [{ type: 'setTimer', timer: 'send', minUs: 1000, maxUs: 1000 } as const] : []),
+    ]),
+  };
+  const lag = (forUs: number): Fault => ({ at: 500, type: 'lag', from: 1, to: 2, extraUs: 3000, forUs });
+  const arrivals = (faults: readonly Fault[], fifo = false): readonly number[] => {
+    const { find } = play(twice, { faults, network: { ...quiet.network, fifo } });
+    return ['first', 'second'].map((type) => timeOf(find('stepped 2 message', type)[0]));
+  };
+
+  test('lets later messages overtake, unless it keeps their order', () => {
+    expect(arrivals([lag(1000)])).toEqual([4100, 2100]);
+    expect(arrivals([lag(1000)], true)).toEqual([4100, 4100]);
+  });
+
+  test('is as fast as usual after a heal', () => {
+    expect(arrivals([lag(90_000)])).toEqual([4100, 5100]);
+    expect(arrivals([lag(90_000), { at: 1500, type: 'heal' }])).toEqual([4100, 2100]);
   });
 });
 

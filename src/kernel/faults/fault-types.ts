@@ -18,6 +18,7 @@ import { fullDisk } from './full-disk.ts';
 import { heal } from './heal.ts';
 import { isolate } from './isolate.ts';
 import { jump } from './jump.ts';
+import { lag } from './lag.ts';
 import { loseDisk } from './lose-disk.ts';
 import { lyingSync } from './lying-sync.ts';
 import { partition } from './partition.ts';
@@ -32,7 +33,7 @@ import { syncError } from './sync-error.ts';
 
 export const faultTypes = {
   crash, restart, retire, pause,
-  partition, cut, isolate, heal, clog, clogNode,
+  partition, cut, isolate, heal, clog, clogNode, lag,
   slowDisk, stallDisk, blockingDisk, fullDisk, syncError, bitRot, lyingSync, loseDisk, silentCorruption,
   drift, jump, fireTimer,
   request, deliver, drop,
