@@ -41,7 +41,7 @@ export interface Machine {
   wallNs(): bigint;
   /** Returns a random integer in [0, 2^32). */
   random(): number;
-  /** The process writes to its standard output (1) or its error output (2). It may change `bytes` after the call. */
+  /** The process writes to its standard output (1) or its error output (2). `bytes` are valid only during the call. */
   print(stream: 1 | 2, bytes: Uint8Array): void;
   /** Calls `done` when everything that was written to files so far is durable. The process continues meanwhile. */
   sync(done: () => void): void;

@@ -25,8 +25,8 @@ export interface ClientOdds {
   readonly duplicatePpm: Ppm;
 }
 
-/** A duplicate is late by 1, 2, 4, ... times the delay of its request. This is the number of these factors. */
-const DOUBLINGS = 8;
+/** A duplicate is late by the delay of its request, doubled up to this many times. */
+const MOST_DOUBLINGS = 7;
 
 type FateDecision = CombinedDecision<ClientOdds, ClientFate>;
 
@@ -35,7 +35,7 @@ const drawn: Pick<FateDecision, 'draw' | 'idle'> = {
     const word = stream.next();
     const delayUs = delayFrom(word, latency);
     const duplicated = follows(word, 0x2c1b3c6d, duplicatePpm);
-    const doublings = duplicated ? (mix32(word ^ 0x1f83d9ab) >>> 0) % DOUBLINGS : 0;
+    const doublings = duplicated ? (mix32(word ^ 0x1f83d9ab) >>> 0) % (MOST_DOUBLINGS + 1) : 0;
     const duplicateDelayUs = delayUs * 2 ** doublings;
     return { lost: follows(word, 0x6a09e667, lossPpm), delayUs, duplicated, duplicateDelayUs };
   },

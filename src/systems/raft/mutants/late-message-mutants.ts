@@ -7,7 +7,7 @@ import { rules } from '../node/rules.ts';
 import type { RaftState } from '../node/state.ts';
 import { type RaftEffect, sharing } from './raft-variant.ts';
 
-/** A client that tries the nodes in turn has no attempts left before it has asked one node so often. */
+/** Only clients that stay with one node ask it more often than this for the same read. */
 const MOST_WAITING_ATTEMPTS = 5;
 
 export const lateMessageMutants = sharing({ area: 'reads-clients-transfer' }, [

@@ -88,10 +88,10 @@ export const snapshotMutants = sharing({ area: 'snapshot-and-storage' }, [
   {
     id: 'heartbeat-cancels-snapshot',
     difficulty: 'medium',
-    explanation: 'A follower loads a snapshot in the background, and gives up if a heartbeat arrives meanwhile. On a link that keeps its order, the heartbeat that was sent with the snapshot always does.',
+    explanation: 'A follower loads a snapshot in the background, and gives up if a heartbeat arrives meanwhile. The leader sends a heartbeat right after the snapshot, so on an ordered link the follower always gives up.',
     source: 'Raft Fig. 13; dissertation §5.1',
     profile: 'snapshots',
-    // Only the first chunk is sent together with a heartbeat.
+    // With several chunks, later heartbeats would cancel some of them on any link.
     settings: { snapshotChunkBytes: 1_000_000 },
     needs: { features: ['snapshots'] },
     around: loadSnapshotsUntilHeartbeat(),
