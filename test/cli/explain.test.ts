@@ -21,7 +21,7 @@ describe('explain', () => {
   test('tells a seed as a numbered story that ends with the violation and its source', async () => {
     const { code, stdout, stderr } = await whitewater('explain', ...seeded);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-    expect(stdout).toMatch(/^How raft, broken by vote-not-persisted, violates one-vote-per-term \(\d+ steps of \d+ events\):\n\n {2}1\. /);
+    expect(stdout).toMatch(/^How raft, broken by vote-not-persisted, violates one-vote-per-term \(\d+ steps of [\d,]+ events\):\n\n {2}1\. /);
     expect(stdout).toMatch(/\d+\. +[\d.]+ ms {2}node \d crashes/);
     expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(/has lost its vote for .* in term (\d+).*votes for node \d in term \1/);
     expect(stdout).toMatch(/This violates one-vote-per-term \(outcome\) at event \d+[^]*see Raft §5\.2\n/);

@@ -19,6 +19,7 @@ type Definition = Omit<RaftLibrary, 'start'>;
 /** Profiles that need a feature. The others are for all libraries. */
 const NEEDS: { readonly [profile: string]: (features: readonly LibraryFeature[]) => boolean } = {
   reads: (features) => features.includes('reads'),
+  leases: (features) => features.includes('leases') && features.includes('transfer'),
   snapshots: (features) => features.includes('snapshots'),
   transfers: (features) => features.includes('transfer'),
   membership: hasMembership,

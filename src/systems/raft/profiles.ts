@@ -5,12 +5,17 @@
  */
 import type { Stream } from '../../base/random.ts';
 import type { Json, Latency } from '../../kernel/plan.ts';
-import type { Micros } from '../../protocol.ts';
+import type { Micros, NodeId } from '../../protocol.ts';
 import type { FaultKind, Profile, WorldPace } from '../system.ts';
-import { drawAttacksOf, drawOneOf, MOST_DRIFT_PPM } from './attacks/attacks.ts';
-import { leaderCrash, powerLoss, slowLeader, voteInterrupted, voterCrash, writeCrash } from './attacks/crash-attacks.ts';
+import { drawAttacksOf, drawAttacksOfOneGroup, drawOneOf, MOST_DRIFT_PPM } from './attacks/attacks.ts';
+import {
+  leaderCrash, powerLoss, slowLeader, truncationCrash, voteInterrupted, voterCrash, writeCrash,
+} from './attacks/crash-attacks.ts';
 import { duel, hastyStraggler } from './attacks/election-attacks.ts';
-import { lateAcknowledgements, lateHandover, leaderStalled, messagesOutliveSender } from './attacks/late-message-attacks.ts';
+import {
+  abandonedHandover, lateAcknowledgements, lateHandover, leaderStalled, messagesOutliveReceiver, messagesOutliveSender,
+  outdatedAcknowledgements, repliesToEarlierLife,
+} from './attacks/late-message-attacks.ts';
 import { changeCutOff, handoverBroken, handoverMissed, hastyAddition, newcomersApart, secondAddition } from './attacks/membership-attacks.ts';
 import { contactLost, deafLeader, leaderMissedBySome, scatteredCuts, unheardElection } from './attacks/partition-attacks.ts';
 import { clocksApart, handoverUnnoticed, leaderAlone, leaderBlocked, leaderPaused, leaderUsurped, leaseOutlived } from './attacks/read-attacks.ts';
@@ -44,11 +49,7 @@ const AIMED_FAULTS: readonly FaultKind[] = ['crash', 'pause', 'partition', 'one-
 /** Clients that mostly read, often by lease. */
 const READING: NonNullable<Profile<Raft>['swarm']> = {
   settings: (stream, pace, nodes, size) => drawLeaseSettings(stream, drawSettings(stream, pace, nodes, size)),
-  mix: (stream, nodes, size, settings) => ({
-    ...drawMix(stream, nodes, size, settings), keys: 1, readPpm: 500_000, sessions: false, readersOnlyRead: true,
-    reads: stream.pick(settings.leaseReads ? WITH_LEASES : WITHOUT_LEASES),
-    operator: { voters: settings.voters ?? nodes.slice(0, size), does: stream.pick(HANDOVERS) },
-  }),
+  mix: drawReadingMix,
   // If the leader does not answer, clients soon ask another node, because there may be a new leader.
   workload: (stream, usual, { oneWayUs, syncUs }, reactionUs) => {
     const roundUs = 2 * oneWayUs + syncUs;
@@ -71,12 +72,13 @@ export const raftProfiles: readonly Profile<Raft>[] = [
     sizes: [1, 2, 3, 3, 3, 4, 4, 4, 4, 5, 5, 6, 6, 7],
     faults: GENERAL_FAULTS,
     rarely: ['bit-rot', 'permanent-failure'],
-    attacksWith: AIMED_FAULTS,
+    attacksWith: [...AIMED_FAULTS, 'blocking-disk'],
     chaos: [25, 60],
     // Runs that concentrate on one part of Raft find most bugs sooner. Those of `partitions` are three times as long.
     mix: [
-      'default', 'default', 'default', 'default', 'membership', 'membership', 'reads', 'reads', 'crashes', 'crashes',
-      'snapshots', 'snapshots', 'sessions', 'sessions', 'transfers', 'transfers', 'elections', 'elections', 'partitions',
+      'default', 'default', 'default', 'default', 'membership', 'membership', 'reads', 'reads', 'leases', 'leases',
+      'crashes', 'crashes', 'snapshots', 'snapshots', 'sessions', 'sessions', 'transfers', 'transfers',
+      'elections', 'elections', 'partitions', 'blocking-disks',
     ],
   },
   {
@@ -121,7 +123,7 @@ export const raftProfiles: readonly Profile<Raft>[] = [
     faults: ['crash', 'pause', 'partition', 'one-way-cut', 'clog', 'stalling-links', 'slow-disk', 'blocking-disk', 'drift', 'jump', 'loss', 'duplication', ...CLIENT_FAULTS],
     always: ['attack', 'heavy-tail'],
     features: raftFeatures.filter((feature) => feature !== 'sessions'),
-    attacksWith: ['pause', 'partition', 'clog', 'fire-timer', 'drift'],
+    attacksWith: ['crash', 'pause', 'partition', 'clog', 'fire-timer', 'drift'],
     chaos: [25, 60],
     swarm: {
       ...READING,
@@ -129,7 +131,27 @@ export const raftProfiles: readonly Profile<Raft>[] = [
         leaderAlone, leaderAlone, leaderUsurped, leaderUsurped, leaderPaused, clocksApart, leaseOutlived, leaseOutlived,
         leaderStalled, leaderStalled, lateHandover, lateHandover, lateHandover,
         handoverUnnoticed, handoverUnnoticed, handoverUnnoticed, duel,
+        repliesToEarlierLife, repliesToEarlierLife, messagesOutliveReceiver,
       ]),
+    },
+  },
+  {
+    name: 'leases',
+    description: 'Clients that read by lease, while an operator transfers the leadership and the requests to take over arrive late.',
+    sizes: [3, 3, 3, 5],
+    faults: ['drift', 'duplication', 'heavy-tail'],
+    always: ['attack'],
+    features: raftFeatures.filter((feature) => !['sessions', 'membership', 'learners'].includes(feature)),
+    attacksWith: ['partition', 'clog'],
+    chaos: [15, 30],
+    swarm: {
+      ...READING,
+      nodes: (_stream, size) => Array.from({ length: size }, (_, i) => i + 1),
+      settings: (stream, pace, nodes, size) => withLeases(stream, drawSettings(stream, pace, nodes, size)),
+      mix: (stream, nodes, size, settings) =>
+        ({ ...drawReadingMix(stream, nodes, size, settings), operator: { voters: nodes, does: ['transfer'] } }),
+      operator: (stream, { electionTimeoutMaxUs }) => ({ pace: paceOf(electionTimeoutMaxUs, stream.pick([2, 4])) }),
+      attacks: drawAttacksOf([abandonedHandover, abandonedHandover, abandonedHandover, lateHandover, handoverUnnoticed]),
     },
   },
   {
@@ -163,6 +185,7 @@ export const raftProfiles: readonly Profile<Raft>[] = [
     swarm: {
       attacks: drawAttacksOf([
         voterCrash, voterCrash, voterCrash, powerLoss, powerLoss, slowLeader, slowLeader, leaderCrash, writeCrash, writeCrash, snapshotCrash, duel,
+        truncationCrash, truncationCrash,
       ]),
     },
   },
@@ -231,7 +254,7 @@ export const raftProfiles: readonly Profile<Raft>[] = [
   {
     name: 'elections',
     description: 'Elections as in the paper, with long timeouts that differ little, clocks that differ more, and nodes that come back from far behind.',
-    sizes: [3, 4, 5],
+    sizes: [3, 4, 5, 5],
     faults: ['crash', 'partition', 'one-way-cut', 'fire-timer', 'loss', 'duplication', 'heavy-tail'],
     always: ['attack'],
     features: raftFeatures.filter((feature) => !['membership', 'learners', 'transfer', 'leases', 'preVote', 'checkQuorum'].includes(feature)),
@@ -241,7 +264,10 @@ export const raftProfiles: readonly Profile<Raft>[] = [
       nodes: (_stream, size) => Array.from({ length: size }, (_, i) => i + 1),
       settings: (stream, pace, nodes, size) => ({ ...drawSettings(stream, pace, nodes, size), ...asInThePaper, ...longTimeouts(stream, pace) }),
       operator: () => null,
-      attacks: drawAttacksOf([hastyStraggler, leaderCrash, lateAcknowledgements, lateAcknowledgements, lateAcknowledgements, unheardElection, duel]),
+      attacks: drawAttacksOfOneGroup([
+        [hastyStraggler, hastyStraggler, leaderCrash, unheardElection, duel],
+        [lateAcknowledgements, lateAcknowledgements, outdatedAcknowledgements],
+      ]),
     },
   },
   {
@@ -326,20 +352,30 @@ const WITHOUT_LEASES: readonly Ways[] = [['readIndex'], ['readIndex', 'follower'
 
 const WITH_LEASES: readonly Ways[] = [['lease', 'log'], ['lease', 'log', 'follower'], ['lease', 'lease', 'readIndex']];
 
-/**
- * Half of the runs use leases. In these, the election timeouts of all nodes are similar, so that no node
- * waits much longer than a lease lasts.
- */
+function drawReadingMix(
+  stream: Stream, nodes: readonly NodeId[], size: number, settings: RaftSettings,
+): { readonly [part: string]: Json } {
+  return {
+    ...drawMix(stream, nodes, size, settings), keys: 1, readPpm: 500_000, sessions: false, readersOnlyRead: true,
+    reads: stream.pick(settings.leaseReads ? WITH_LEASES : WITHOUT_LEASES),
+    operator: { voters: settings.voters ?? nodes.slice(0, size), does: stream.pick(HANDOVERS) },
+  };
+}
+
+/** Half of the runs use leases. */
 function drawLeaseSettings(stream: Stream, settings: RaftSettings): Json {
-  const leaseReads = stream.chance(500_000);
-  if (!leaseReads) return { ...settings };
+  return stream.chance(500_000) ? withLeases(stream, settings) : { ...settings };
+}
+
+/** The election timeouts of all nodes are similar, so that no node waits much longer than a lease lasts. */
+function withLeases(stream: Stream, settings: RaftSettings): Json {
   // A lease that lasts for many round trips can outlive the next leader's first writes.
   const longer = stream.pick([1, 4]);
   const electionTimeoutMinUs = longer * settings.electionTimeoutMinUs;
   return {
     ...settings, electionTimeoutMinUs, electionTimeoutMaxUs: Math.floor((electionTimeoutMinUs * stream.pick([11, 15])) / 10),
     heartbeatUs: longer * settings.heartbeatUs,
-    checkQuorum: true, leaseReads, maxClockDriftPpm: MOST_DRIFT_PPM,
+    checkQuorum: true, leaseReads: true, maxClockDriftPpm: MOST_DRIFT_PPM,
   };
 }
 

@@ -9,7 +9,7 @@ import { raftProfiles } from '../../../src/systems/raft/profiles.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 
 const page = readFileSync(new URL('../../../docs/profiles.md', import.meta.url), 'utf8');
-/** The kind of fault that each triggered action is of; a request and a restart are none. */
+/** The kind of fault that each triggered action is of; a request, a restart and a lag have no kind. */
 const KINDS: { readonly [action: string]: string } = {
   crash: 'crash', pause: 'pause', partition: 'partition', isolate: 'partition', cut: 'one-way-cut', clog: 'clog', clogNode: 'clog', slowDisk: 'slow-disk', blockingDisk: 'blocking-disk',
   fireTimer: 'fire-timer', drift: 'drift',
@@ -60,6 +60,7 @@ test('the profiles that stay with one part of Raft have what they are named for'
     expect(planOf('partitions', seed).settings).toMatchObject({ checkQuorum: true });
     expect(planOf('elections', seed).settings).toMatchObject({ preVote: false, checkQuorum: false });
     expect(planOf('sessions', seed).workload.mix).toMatchObject({ sessions: true });
+    expect(planOf('leases', seed).settings).toMatchObject({ leaseReads: true });
     expect(planOf('calm', seed).faults).toEqual([]);
     expect(planOf('crashes', seed).faults.some(({ type }) => type === 'crash')).toBe(true);
   }

@@ -8,9 +8,11 @@ import type { SystemSwarm, WorldPace } from '../../system.ts';
 import type { RaftSettings } from '../node/settings.ts';
 import type { Raft } from '../node/state.ts';
 import type { Attack, AttackedCluster } from './attack.ts';
-import { leaderCrash, powerLoss, slowLeader, voterCrash, writeCrash } from './crash-attacks.ts';
+import { leaderCrash, powerLoss, slowLeader, truncationCrash, voterCrash, writeCrash } from './crash-attacks.ts';
 import { duel, lateVotes } from './election-attacks.ts';
-import { lateAcknowledgements, messagesOutliveSender, onlyHeartbeats } from './late-message-attacks.ts';
+import {
+  lateAcknowledgements, messagesOutliveReceiver, messagesOutliveSender, onlyHeartbeats, outdatedAcknowledgements,
+} from './late-message-attacks.ts';
 import { changeCutOff, handoverBroken, hastyAddition, newcomersApart, secondAddition } from './membership-attacks.ts';
 import { clocksApart, leaderAlone, leaderPaused, leaderUsurped } from './read-attacks.ts';
 import { snapshotCrash } from './snapshot-attacks.ts';
@@ -34,6 +36,11 @@ export function drawAttacksOf(attacks: readonly Attack[]): SystemSwarm<Raft>['at
   };
 }
 
+/** Draws the attacks of a run from one of these groups. Some attacks seldom succeed if others disturb them. */
+export function drawAttacksOfOneGroup(groups: readonly (readonly Attack[])[]): SystemSwarm<Raft>['attacks'] {
+  return (stream, nodes, settings, pace) => drawAttacksOf(stream.pick(groups))(stream, nodes, settings, pace);
+}
+
 /** Draws one of the attacks, once. */
 export function drawOneOf(attacks: readonly Attack[]): SystemSwarm<Raft>['attacks'] {
   return (stream, nodes, settings, pace) => stream.pick(attacks)(stream, clusterOf(nodes, settings, pace));
@@ -49,4 +56,5 @@ export const allAttacks: readonly Attack[] = [
   olderEntryResent, lateVotes, duel, snapshotCrash, changeCutOff, handoverBroken, leaderAlone,
   newcomersApart, hastyAddition, secondAddition, leaderUsurped, leaderPaused, clocksApart,
   writeCrash, unheardElection, messagesOutliveSender, lateAcknowledgements, onlyHeartbeats,
+  outdatedAcknowledgements, messagesOutliveReceiver, truncationCrash,
 ];

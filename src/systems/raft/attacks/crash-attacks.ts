@@ -63,6 +63,12 @@ export function writeCrash(stream: Stream, { timeoutUs }: AttackedCluster): read
   return [{ when, type: 'crash', node: 'subject', downUs: quick(stream, timeoutUs) }];
 }
 
+/** A follower crashes before the records with which it replaces entries are durable. */
+export function truncationCrash(stream: Stream, { pace, timeoutUs }: AttackedCluster): readonly Fault[] {
+  const when: When = { ...moment(stream, 'truncates', 3), side: 'after' };
+  return [{ when, type: 'crash', node: 'subject', afterUs: stream.below(pace.syncUs), downUs: quick(stream, timeoutUs) }];
+}
+
 /** A leader crashes at or soon after a critical moment, perhaps between two of its messages. */
 export function leaderCrash(stream: Stream, { pace, timeoutUs }: AttackedCluster): readonly Fault[] {
   const point = stream.pick<PointName>(['becomes-leader', 'sends-entries', 'leader-appends', 'leader-commits']);
