@@ -36,7 +36,7 @@ const drawn: Pick<FateDecision, 'draw' | 'idle'> = {
     const delayUs = delayFrom(word, latency);
     const duplicated = follows(word, 0x2c1b3c6d, duplicatePpm);
     const doublings = duplicated ? (mix32(word ^ 0x1f83d9ab) >>> 0) % (MOST_DOUBLINGS + 1) : 0;
-    const duplicateDelayUs = delayUs * 2 ** doublings;
+    const duplicateDelayUs = delayUs * (1 << doublings);
     return { lost: follows(word, 0x6a09e667, lossPpm), delayUs, duplicated, duplicateDelayUs };
   },
   idle: ({ latency: { medianUs } }) =>
