@@ -125,9 +125,9 @@ describe('Ctrl-C', () => {
   });
 });
 
-test('passes 1,000 seeds of the correct Raft, and goes through every situation that a goal names', async () => {
-  const { code, campaign } = await whitewater('campaign', '--seeds', '1000', '--json');
+test('passes 2,000 seeds of the correct Raft, and goes through every situation that a goal names', async () => {
+  const { code, campaign } = await whitewater('campaign', '--seeds', '2000', '--json');
   expect(code).toBe(0);
-  expect(campaign).toMatchObject({ seeds: 1000, passed: 1000, failed: 0, unknown: 0, violations: [] });
+  expect(campaign).toMatchObject({ seeds: 2000, passed: 2000, failed: 0, unknown: 0, violations: [] });
   expect(Object.entries(campaign.sometimes).filter(([, count]) => count === 0)).toEqual([]);
 }, LONG_MS);

@@ -6,7 +6,7 @@ import { caseNames, folder, spawned } from '../cli/program.ts';
 const system = (mistake: string): string => `pipe:node test/foreign/fixtures/piped-raft.mjs ${mistake}`;
 
 /** The first of these seeds has five nodes, and the others have fewer. */
-const seeds = ['--from', '4', '--seeds', '3'];
+const seeds = ['--from', '3', '--seeds', '3'];
 
 test.each([
   ['ends', 'exit', 'LibraryFailure', 'its process ended with exit code 7: \x1B[31mout of ideas'],
@@ -18,13 +18,13 @@ test.each([
 ])('a program that %s has a violation with its case, and the campaign continues', async (_, mistake, error, reason) => {
   const out = folder();
   const { campaign } = await spawned('campaign', '--system', system(mistake), ...seeds, '--shrink-attempts', '0', '--out', out, '--json');
-  expect(campaign).toMatchObject({ passed: 2, failed: 1, violations: [{ seed: 4, signature: `no-exception/node-threw[${error}]` }] });
+  expect(campaign).toMatchObject({ passed: 2, failed: 1, violations: [{ seed: 3, signature: `no-exception/node-threw[${error}]` }] });
   expect(campaign.violations[0]?.message).toContain(`threw ${error}: piped-raft, event tick: ${reason}`);
   expect(caseNames(out)).toHaveLength(1);
 });
 
 test('a program that never answers is ended together with the script that started it', async () => {
-  const { replay } = await spawned('replay', '--system', `pipe:sh -c "${system('silence').slice('pipe:'.length)}; exit"`, '--seed', '4', '--json');
+  const { replay } = await spawned('replay', '--system', `pipe:sh -c "${system('silence').slice('pipe:'.length)}; exit"`, '--seed', '3', '--json');
   expect(replay.violation?.message).toContain('its process did not return for 10 seconds');
 });
 

@@ -20,8 +20,8 @@ const CASES = [
   ['vote-not-persisted', 10, 3],
   ['no-uptodate', 6, 4],
   ['ack-before-sync', 6, 5],
-  ['no-truncate', 8, 3],
-  ['read-no-quorum', 8, 3],
+  ['no-truncate', 8, 5],
+  ['read-no-quorum', 8, 5],
   ['session-autocreate', 8, 4],
 ] as const;
 

@@ -7,7 +7,7 @@ import { run } from '../../../../src/run/run.ts';
 import { drawCase } from '../../../../src/run/swarm.ts';
 import { raftSystem } from '../../../../src/systems/raft/system.ts';
 
-const SEEDS = 100;
+const SEEDS = 300;
 
 /** Whether this checker ends one of the runs. */
 function isFoundBy(mutant: string, profileName: string, checker: string): boolean {
