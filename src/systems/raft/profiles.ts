@@ -4,10 +4,10 @@
  * default profile rarely reaches.
  */
 import type { Stream } from '../../base/random.ts';
-import type { Json, Latency } from '../../kernel/plan.ts';
-import type { Micros, NodeId } from '../../protocol.ts';
+import type { Latency } from '../../kernel/plan.ts';
+import type { Micros } from '../../protocol.ts';
 import type { FaultKind, Profile, WorldPace } from '../system.ts';
-import { drawAttacksOf, drawAttacksOfOneGroup, drawOneOf, MOST_DRIFT_PPM } from './attacks/attacks.ts';
+import { drawAttacksOf, drawAttacksOfOneGroup, drawOneOf } from './attacks/attacks.ts';
 import {
   leaderCrash, powerLoss, slowLeader, truncationCrash, voteInterrupted, voterCrash, writeCrash,
 } from './attacks/crash-attacks.ts';
@@ -22,10 +22,10 @@ import { clocksApart, handoverUnnoticed, leaderAlone, leaderBlocked, leaderPause
 import { laggardCrash, laggards, snapshotCrash } from './attacks/snapshot-attacks.ts';
 import { leaderWithOneMate } from './attacks/term-attacks.ts';
 import type { RaftFeature } from './mutants/raft-variant.ts';
-import type { ReadWay } from './node/command.ts';
 import type { RaftSettings } from './node/settings.ts';
 import type { Raft } from './node/state.ts';
 import type { OperatorMix } from './operator.ts';
+import { drawLeaseSettings, drawReadingMix, HANDOVERS, READING, withLeases } from './reading-swarm.ts';
 import { drawMix, drawSettings, paceAround, recoveryUs } from './swarm.ts';
 
 /** What runs of Raft can use in addition to elections and replication. */
@@ -45,24 +45,6 @@ const GENERAL_FAULTS: readonly FaultKind[] = [
 
 /** All kinds of faults that occur in `allAttacks`. */
 const AIMED_FAULTS: readonly FaultKind[] = ['crash', 'pause', 'partition', 'one-way-cut', 'clog', 'slow-disk', 'fire-timer', 'drift'];
-
-/** Clients that mostly read, often by lease. */
-const READING: NonNullable<Profile<Raft>['swarm']> = {
-  settings: (stream, pace, nodes, size) => drawLeaseSettings(stream, drawSettings(stream, pace, nodes, size)),
-  mix: drawReadingMix,
-  // If the leader does not answer, clients soon ask another node, because there may be a new leader.
-  workload: (stream, usual, { oneWayUs, syncUs }, reactionUs) => {
-    const roundUs = 2 * oneWayUs + syncUs;
-    const clients = stream.between(3, 6);
-    const medianUs = Math.max(2 * clients * roundUs, Math.floor(reactionUs / stream.pick([10, 30])));
-    return {
-      ...usual, clients, attempts: 8, attemptsPerNode: stream.pick([1, 30]),
-      timeoutUs: Math.max(6 * roundUs, Math.floor(reactionUs / stream.pick([2, 5, 10]))),
-      backoffUs: Math.max(oneWayUs, Math.floor(reactionUs / 20)),
-      pace: paceAround(medianUs),
-    };
-  },
-};
 
 export const raftProfiles: readonly Profile<Raft>[] = [
   {
@@ -342,42 +324,6 @@ function longTimeouts(
 
 /** At least 100 round trips with a sync in every drawn world, so that two candidates rarely stand at the same time. */
 const LONG_TIMEOUTS = { electionTimeoutMinUs: 4_000_000, electionTimeoutMaxUs: 8_000_000, heartbeatUs: 1_000_000 } as const;
-
-const HANDOVERS: readonly OperatorMix['does'][] = [['transfer'], ['transfer', 'transfer', 'transfer', 'add-voter', 'remove-voter']];
-
-type Ways = readonly ('log' | ReadWay)[];
-
-/** How clients read in runs without leases. Some also write and read their own writes; others only read. */
-const WITHOUT_LEASES: readonly Ways[] = [['readIndex'], ['readIndex', 'follower', 'follower'], ['log', 'follower', 'follower', 'stale']];
-
-const WITH_LEASES: readonly Ways[] = [['lease', 'log'], ['lease', 'log', 'follower'], ['lease', 'lease', 'readIndex']];
-
-function drawReadingMix(
-  stream: Stream, nodes: readonly NodeId[], size: number, settings: RaftSettings,
-): { readonly [part: string]: Json } {
-  return {
-    ...drawMix(stream, nodes, size, settings), keys: 1, readPpm: 500_000, sessions: false, readersOnlyRead: true,
-    reads: stream.pick(settings.leaseReads ? WITH_LEASES : WITHOUT_LEASES),
-    operator: { voters: settings.voters ?? nodes.slice(0, size), does: stream.pick(HANDOVERS) },
-  };
-}
-
-/** Half of the runs use leases. */
-function drawLeaseSettings(stream: Stream, settings: RaftSettings): Json {
-  return stream.chance(500_000) ? withLeases(stream, settings) : { ...settings };
-}
-
-/** The election timeouts of all nodes are similar, so that no node waits much longer than a lease lasts. */
-function withLeases(stream: Stream, settings: RaftSettings): Json {
-  // A lease that lasts for many round trips can outlive the next leader's first writes.
-  const longer = stream.pick([1, 4]);
-  const electionTimeoutMinUs = longer * settings.electionTimeoutMinUs;
-  return {
-    ...settings, electionTimeoutMinUs, electionTimeoutMaxUs: Math.floor((electionTimeoutMinUs * stream.pick([11, 15])) / 10),
-    heartbeatUs: longer * settings.heartbeatUs,
-    checkQuorum: true, leaseReads: true, maxClockDriftPpm: MOST_DRIFT_PPM,
-  };
-}
 
 const CHURN: readonly OperatorMix['does'][] = [
   ['add-voter', 'remove-voter'],
