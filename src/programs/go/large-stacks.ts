@@ -12,7 +12,7 @@ export function largeStacks(): Readonly<Record<string, Code>> {
   const [bytes, smallest] = [stack(8), i32(SMALLEST_STACK_BYTES)];
   return {
     'runtime.stackalloc': whenCalled(when(aboveI32(smallest, loadI32(bytes)), storeI32(bytes, smallest))),
-    // A stack can't become smaller than the minimum. So an attempt to shrink it would only copy it.
+    // Stacks never shrink. Otherwise each garbage collection would copy those that have the smallest size already.
     'runtime.shrinkstack': whenCalled(leave()),
   };
 }
