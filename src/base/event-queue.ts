@@ -1,8 +1,11 @@
 /**
- * The queue of future events, ordered by time. Events of the same time keep the order in which they were
- * added. Every event passes through it, so it is a binary heap of its own: a library would call a function for
- * each comparison.
+ * The queue of future events, ordered by time. Events of the same time keep the order in which they were added.
+ *
+ * Most events are due soon after they are added, so that only a few others come before them. A sorted list finds
+ * their place fastest. An event that would be far down the list waits in a heap instead, so that no operation takes
+ * more than logarithmic time.
  */
+import { Heap } from './heap.ts';
 
 export interface Queued<Task> {
   readonly timeUs: number;
@@ -12,9 +15,18 @@ export interface Queued<Task> {
   readonly task: Task;
 }
 
+interface Item<Task> extends Queued<Task> {
+  /** The next item of the list. */
+  later: Item<Task> | undefined;
+}
+
+/** How many items of the list are passed at most in search of a place. */
+const MOST_PASSED = 48;
+
 export class EventQueue<Task> {
-  /** The items at `2i + 1` and `2i + 2` come after the one at `i`. */
-  private readonly heap: Queued<Task>[] = [];
+  /** The start of the list. No item of the heap is earlier. */
+  private first: Item<Task> | undefined = undefined;
+  private readonly far = new Heap<Item<Task>>(isEarlier);
   private sequence = 0;
   /**
    * The lowest sequence number that `pushAhead` has used. These numbers are negative, so that such items come
@@ -22,21 +34,24 @@ export class EventQueue<Task> {
    */
   private sequenceAhead = 0;
 
+  /** Takes time in proportion to the result. */
   get length(): number {
-    return this.heap.length;
+    let length = this.far.size;
+    for (let item = this.first; item !== undefined; item = item.later) length++;
+    return length;
   }
 
   /** The time of the next item, or Infinity if the queue is empty. */
   get nextTimeUs(): number {
-    return this.heap[0]?.timeUs ?? Infinity;
+    return this.first?.timeUs ?? Infinity;
   }
 
   get next(): Queued<Task> | undefined {
-    return this.heap[0];
+    return this.first;
   }
 
   push(timeUs: number, cause: number, task: Task): void {
-    this.insert({ timeUs, sequence: this.sequence++, cause, task });
+    this.insert({ timeUs, sequence: this.sequence++, cause, task, later: undefined });
   }
 
   /**
@@ -44,49 +59,49 @@ export class EventQueue<Task> {
    * held back, for example while a node was paused.
    */
   pushAhead(timeUs: number, items: readonly { readonly cause: number; readonly task: Task }[]): void {
-    this.sequenceAhead -= items.length;
-    let sequence = this.sequenceAhead;
-    for (const { cause, task } of items) this.insert({ timeUs, sequence: sequence++, cause, task });
+    for (const { cause, task } of items.toReversed()) {
+      this.insert({ timeUs, sequence: --this.sequenceAhead, cause, task, later: undefined });
+    }
   }
 
   pop(): Queued<Task> | undefined {
-    const { heap } = this;
-    const first = heap[0];
-    const last = heap.pop();
-    if (last === undefined || heap.length === 0) return last;
-    // The last item moves down from the top, and the earlier of two children moves up in its place.
-    const firstLeaf = heap.length >> 1;
-    let place = 0;
-    while (place < firstLeaf) {
-      let next = 2 * place + 1;
-      let child = heap[next] ?? last;
-      const right = heap[next + 1];
-      if (right !== undefined && isEarlier(right, child)) {
-        next++;
-        child = right;
-      }
-      if (!isEarlier(child, last)) break;
-      heap[place] = child;
-      place = next;
-    }
-    heap[place] = last;
+    const { first } = this;
+    if (first === undefined) return undefined;
+    this.first = first.later;
+    if (this.far.size > 0) this.takeFromHeap();
     return first;
   }
 
-  private insert(item: Queued<Task>): void {
-    const { heap } = this;
-    let place = heap.length;
-    while (place > 0) {
-      const above = (place - 1) >> 1;
-      const parent = heap[above];
-      if (parent === undefined || !isEarlier(item, parent)) break;
-      heap[place] = parent;
-      place = above;
+  private insert(item: Item<Task>): void {
+    let before = this.first;
+    if (before === undefined || isEarlier(item, before)) {
+      item.later = before;
+      this.first = item;
+      return;
     }
-    heap[place] = item;
+    for (let passed = 0; passed < MOST_PASSED; passed++) {
+      const after: Item<Task> | undefined = before.later;
+      if (after === undefined || isEarlier(item, after)) {
+        item.later = after;
+        before.later = item;
+        return;
+      }
+      before = after;
+    }
+    this.far.push(item);
+  }
+
+  /** Moves the first item of the heap to the start of the list, if it is the next one. */
+  private takeFromHeap(): void {
+    const { first, far } = this;
+    const earliest = far.first;
+    if (earliest === undefined || (first !== undefined && isEarlier(first, earliest))) return;
+    far.removeFirst();
+    earliest.later = first;
+    this.first = earliest;
   }
 }
 
 function isEarlier(one: Queued<unknown>, other: Queued<unknown>): boolean {
-  return one.timeUs < other.timeUs || (one.timeUs === other.timeUs && one.sequence < other.sequence);
+  return one.timeUs <= other.timeUs && (one.timeUs < other.timeUs || one.sequence < other.sequence);
 }

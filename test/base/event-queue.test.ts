@@ -14,12 +14,15 @@ interface Item {
 }
 
 describe('the event queue', () => {
-  test.prop([fc.array(operation, { maxLength: 100 })])(
-    'gives what a sorted list would: by time, then as pushed, with what was pushed ahead before the rest of its time', (operations) => {
+  // The first items make the queue so long that later ones wait in its heap.
+  test.prop([fc.array(fc.nat(5), { maxLength: 200, size: 'max' }), fc.array(operation, { maxLength: 400, size: 'max' })])(
+    'gives what a sorted list would: by time, then as pushed, with what was pushed ahead before the rest of its time', (first, operations) => {
       const queue = new EventQueue<number>();
       const model: Item[] = [];
       let tasks = 0;
-      for (const { type, us, count } of operations) {
+      const pushes = first.map((us) => ({ type: 'push', us, count: 1 }));
+      const pops = first.map(() => ({ type: 'pop', us: 0, count: 1 }));
+      for (const { type, us, count } of [...pushes, ...operations, ...pops]) {
         if (type === 'push') {
           const task = tasks++;
           queue.push(us, 0, task);
