@@ -6,13 +6,23 @@
 import alea from 'seedrandom/lib/alea.js';
 import { assert } from './assert.ts';
 
-const UNIT = 1 / 0x1_0000_0000;
+const WORDS = 0x1_0000_0000;
+const UNIT = 1 / WORDS;
+/** Alea is a multiply-with-carry generator with this multiplier and a lag of three (Baagøe 2010). */
+const MULTIPLIER = 2_091_639;
+const UNSEEDED = -1;
 
-/** A stream of random 32-bit integers. Equal names produce equal numbers on every machine. */
+/**
+ * A stream of random 32-bit integers. Equal names produce equal numbers on every machine. They are those of seedrandom's
+ * Alea. The library seeds the generator; the stream steps it itself, with integers, which costs a third of a call to the library.
+ */
 export class Stream {
   private name: string;
-  /** The generator. It is created at the first draw, because many streams are never used. */
-  private source: (() => number) | null = null;
+  /** The state of the generator: its last three numbers and the carry. It is seeded at the first draw, because many streams are never used. */
+  private oldest = 0;
+  private middle = 0;
+  private newest = 0;
+  private carry = UNSEEDED;
   /** A running hash of all numbers drawn so far, for the digest of the run. */
   drawn = 0;
 
@@ -25,15 +35,20 @@ export class Stream {
   rename(name: string): void {
     assert(name.length > 0, 'a stream needs a name');
     this.name = name;
-    this.source = null;
+    this.carry = UNSEEDED;
   }
 
   /** Returns an integer in [0, 2^32). */
   next(): number {
-    this.source ??= alea(this.name);
-    const value = (this.source() * 0x1_0000_0000) >>> 0;
-    this.drawn = Math.imul(this.drawn, 31) + value | 0;
-    return value;
+    if (this.carry === UNSEEDED) this.seed();
+    const product = MULTIPLIER * (this.oldest >>> 0) + this.carry;
+    const word = product | 0;
+    this.oldest = this.middle;
+    this.middle = this.newest;
+    this.newest = word;
+    this.carry = (product * UNIT) | 0;
+    this.drawn = Math.imul(this.drawn, 31) + word | 0;
+    return word >>> 0;
   }
 
   /** Returns a uniformly distributed integer in [0, limit), for 1 <= limit <= 2^32. */
@@ -56,6 +71,14 @@ export class Stream {
     const item = items[this.below(items.length)];
     assert(item !== undefined, 'nothing to pick from');
     return item;
+  }
+
+  private seed(): void {
+    const { s0, s1, s2, c } = alea(this.name, { state: true }).state();
+    this.oldest = (s0 * WORDS) | 0;
+    this.middle = (s1 * WORDS) | 0;
+    this.newest = (s2 * WORDS) | 0;
+    this.carry = c;
   }
 }
 

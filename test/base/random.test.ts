@@ -1,4 +1,5 @@
 import { fc, test } from '@fast-check/vitest';
+import alea from 'seedrandom/lib/alea.js';
 import { describe, expect } from 'vitest';
 import { Stream } from '../../src/base/random.ts';
 
@@ -9,6 +10,11 @@ function draws(stream: Stream, count = 20): readonly number[] {
 }
 
 describe('a stream', () => {
+  test.prop([name])('has the numbers of seedrandom\'s Alea', (seed) => {
+    const generator = alea(seed, { state: true });
+    expect(draws(new Stream(seed), 2000)).toEqual(Array.from({ length: 2000 }, () => generator() * 0x1_0000_0000));
+  });
+
   test('has these draws for ever, on every machine', () => {
     expect(draws(new Stream('1/net/1>2'), 5)).toMatchInlineSnapshot(`
       [
