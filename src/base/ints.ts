@@ -4,6 +4,14 @@
  * own accessor, so that the engine can inline it as a plain load.
  */
 
+/**
+ * Returns the same integer, in the form that V8 stores directly in a field. Some results of arithmetic are floating-point
+ * numbers for V8 although they are whole. Once a field has held one, V8 allocates memory for this field in every object.
+ */
+export function unboxed(integer: number): number {
+  return Math.trunc(integer);
+}
+
 /** A list of 32-bit integers. */
 export type Ints = number[];
 

@@ -44,10 +44,10 @@ export class Attempts {
     client: Client, number: number, command: Json, node: NodeId | null = null, mostAttempts = this.mostAttempts(client),
   ): Operation {
     const operation: Operation = {
-      number, command, node, mostAttempts, attempts: 0, timeouts: 0, request: 0, deadlineUs: Infinity, resting: false, doubtful: false,
+      number, command, node, mostAttempts, attempts: 0, timeouts: 0, request: 0, deadlineUs: 0, resting: false, doubtful: false,
     };
     client.open.push(operation);
-    for (const observer of this.host.hooks.invoked) observer.invoked(client.number, number, command);
+    this.host.hooks.invoked?.(client.number, number, command);
     this.attempt(client, operation);
     return operation;
   }
@@ -55,7 +55,7 @@ export class Attempts {
   /** Handles the attempts that have timed out, and starts those that are due. */
   continue(client: Client): void {
     const { nowUs } = this.host;
-    if (nextDeadlineUs(client) > nowUs) return;
+    if (!client.open.some(({ deadlineUs }) => deadlineUs <= nowUs)) return;
     for (const operation of client.open.slice()) {
       if (operation.deadlineUs > nowUs) continue;
       if (operation.resting) this.attempt(client, operation);
@@ -111,7 +111,7 @@ export class Attempts {
     operation.resting = false;
     operation.request = request;
     operation.deadlineUs = this.host.nowUs + this.timeoutUs(client, operation);
-    for (const observer of this.host.hooks.attempted) observer.attempted(client.number, operation.number, request, node);
+    this.host.hooks.attempted?.(client.number, operation.number, request, node);
     const arrivesTwice = this.links.send(client, node, request, operation.command);
     if (arrivesTwice) this.doubt(client, operation);
   }
@@ -137,7 +137,7 @@ export class Attempts {
 
   private doubt(client: Client, operation: Operation): void {
     operation.doubtful = true;
-    for (const observer of this.host.hooks.doubted) observer.doubted(client.number, operation.number);
+    this.host.hooks.doubted?.(client.number, operation.number);
   }
 
   private retryDoubtful(client: Client, operation: Operation, afterUs: Micros): void {
@@ -167,22 +167,14 @@ export class Attempts {
     assert(position >= 0, 'an operation ended twice', client.number, operation.number);
     if (position === 0) client.open.shift();
     else client.open.splice(position, 1);
-    for (const observer of this.host.hooks.returned) observer.returned(client.number, operation.number, answer);
+    this.host.hooks.returned?.(client.number, operation.number, answer);
     this.onEnd(client, operation, answer);
   }
 }
 
 /** The operation whose current attempt is this request. */
 export function operationOf({ open }: Client, request: RequestId): Operation | undefined {
-  for (const operation of open) if (operation.request === request) return operation;
-  return undefined;
-}
-
-/** When the first of the client's attempts times out, or its next one starts. */
-export function nextDeadlineUs({ open }: Client): Micros {
-  let nextUs = Infinity;
-  for (const { deadlineUs } of open) if (deadlineUs < nextUs) nextUs = deadlineUs;
-  return nextUs;
+  return open.find((operation) => operation.request === request);
 }
 
 const UNKNOWN: Answer = { type: 'unknown' };

@@ -49,8 +49,8 @@ export class Client {
   readonly choices: Chooser;
   readonly alarm = new Alarm();
   readonly rotation: Rotation;
-  /** When the next operation starts. Infinity: no operation is planned. */
-  nextUs: Micros = Infinity;
+  /** When the next operation starts. Null: no operation is planned. */
+  nextUs: Micros | null = null;
   /** The ordinal of the last drawn operation. */
   drawn = 0;
   /** How many preludes there were. They have numbers as operations, but not as drawn operations. */

@@ -9,7 +9,7 @@
  */
 import { at } from '../base/assert.ts';
 import type { Answer, Micros, NodeId, RequestId } from '../protocol.ts';
-import { type AttemptHost, Attempts, nextDeadlineUs, operationOf } from './attempts.ts';
+import { type AttemptHost, Attempts, operationOf } from './attempts.ts';
 import type { Choices } from './choices.ts';
 import { charactersOf, Client, type Drawn, type Operation } from './client.ts';
 import type { ClientLinks } from './client-links.ts';
@@ -76,12 +76,15 @@ export class Clients {
     return this.probe.open.length > 0 || (this.operator !== undefined && this.operator.open.length > 0);
   }
 
+  get hasOrders(): boolean {
+    return this.ordered.length > 0;
+  }
+
   /**
    * Returns the faults that scripts have requested when operations returned, each once. They must be executed
    * at once.
    */
   takeOrders(): readonly FaultAction[] {
-    if (this.ordered.length === 0) return NONE;
     const taken = this.ordered;
     this.ordered = [];
     return taken;
@@ -100,7 +103,7 @@ export class Clients {
     this.phase = 'resting';
     this.attempts.areSuspended = true;
     this.links.calm();
-    for (const client of this.clients) client.nextUs = Infinity;
+    for (const client of this.clients) client.nextUs = null;
     for (const read of this.probe.open.slice()) this.attempts.giveUp(this.probe, read);
   }
 
@@ -144,7 +147,7 @@ export class Clients {
   /** Handles everything that is due: attempts that have timed out, retries, and the next operation. */
   act(client: Client): void {
     this.attempts.continue(client);
-    if (client.nextUs <= this.host.nowUs) this.invoke(client);
+    if (client.nextUs !== null && client.nextUs <= this.host.nowUs) this.invoke(client);
     this.rearm(client);
   }
 
@@ -163,12 +166,12 @@ export class Clients {
     const { script, role, loop } = client.character;
     const ordinal = ++client.drawn;
     if (role === 'probe') {
-      client.nextUs = Infinity;
+      client.nextUs = null;
       this.attempts.begin(client, ordinal, at(this.workload.probes, this.probesDone));
       return;
     }
     if (loop === 'open') this.scheduleNext(client);
-    else client.nextUs = Infinity;
+    else client.nextUs = null;
     const operation = client.choices.decide(nextOperation, ordinal, (draw) => script.operation(ordinal, draw));
     if (!this.prepared(client, { ordinal, operation }) && loop === 'closed') this.scheduleNext(client);
   }
@@ -231,8 +234,9 @@ export class Clients {
   }
 
   private rearm(client: Client): void {
-    let dueUs = Math.min(client.nextUs, nextDeadlineUs(client));
-    if (dueUs === Infinity) {
+    let dueUs = client.nextUs;
+    for (const { deadlineUs } of client.open) if (dueUs === null || deadlineUs < dueUs) dueUs = deadlineUs;
+    if (dueUs === null) {
       client.alarm.cancel();
       return;
     }

@@ -2,6 +2,7 @@
  * The clocks of one node. The monotonic clock drifts but never jumps. The wall clock is the monotonic clock
  * plus all jumps.
  */
+import { unboxed } from '../base/ints.ts';
 import type { Micros } from '../protocol.ts';
 
 export class NodeClock {
@@ -19,11 +20,12 @@ export class NodeClock {
   monotonic(trueUs: Micros): Micros {
     if (this.ppm === 0 && this.sinceUs === 0) return trueUs;
     const elapsed = trueUs - this.sinceUs;
-    return this.shownUs + elapsed + Math.floor((elapsed * this.ppm) / 1_000_000);
+    return unboxed(this.shownUs + elapsed + Math.floor((elapsed * this.ppm) / 1_000_000));
   }
 
-  wall(trueUs: Micros): Micros {
-    return this.monotonic(trueUs) + this.jumpedUs;
+  /** What the wall clock shows while the monotonic clock shows this time. */
+  wall(monotonicUs: Micros): Micros {
+    return monotonicUs + this.jumpedUs;
   }
 
   /**

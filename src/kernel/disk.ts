@@ -19,7 +19,7 @@ import { tornRecord } from './decisions/torn-record.ts';
 import type { CrashDamage } from './observer.ts';
 import type { DiskSettings } from './plan.ts';
 
-const TORN: Damaged = { type: 'damaged', synced: false };
+export const TORN: Damaged = { type: 'damaged', synced: false };
 const ROTTEN: Damaged = { type: 'damaged', synced: true };
 
 /**
@@ -71,8 +71,11 @@ export class Disk {
   private releasing: PendingWrite[] | null = null;
   /** The length of the journal that the running sync makes durable. 0 if none is running. */
   private runningLength = 0;
-  /** When the running sync ends. Queue entries with another time belong to an earlier life of the node. */
-  private endsUs: Micros = -1;
+  /**
+   * When the running sync ends; null while it is postponed. Queue entries with another time belong to an earlier life of
+   * the node.
+   */
+  private endsUs: Micros | null = -1;
   /** The event that caused the sync that a stall holds. */
   private heldFor: number | null = null;
   private syncs = 0;
@@ -97,7 +100,7 @@ export class Disk {
   calm(nowUs: Micros): Micros | undefined {
     const { sync } = this.settings;
     this.settings = { ...this.settings, sync: { ...sync, tailPpm: 0 } };
-    if (this.runningLength === 0 || this.endsUs <= nowUs + 2 * sync.medianUs) return undefined;
+    if (this.runningLength === 0 || (this.endsUs ?? Infinity) <= nowUs + 2 * sync.medianUs) return undefined;
     this.endsUs = nowUs + sync.medianUs;
     return this.endsUs;
   }
@@ -141,7 +144,7 @@ export class Disk {
    * `released` at the end.
    */
   complete(nowUs: Micros): readonly PendingWrite[] | undefined {
-    if (this.endsUs !== nowUs || this.runningLength === 0) return undefined;
+    if (!this.isDue(nowUs)) return undefined;
     const released = this.running;
     this.durableCount = this.runningLength;
     if (this.lies === 0) {
@@ -164,10 +167,17 @@ export class Disk {
     return this.startSync(nowUs);
   }
 
-  /** Delays the end of a sync that ends now, because its node is paused. Returns whether there is one. */
-  postpone(nowUs: Micros, untilUs: Micros): boolean {
-    if (this.endsUs !== nowUs || this.runningLength === 0) return false;
-    this.endsUs = untilUs;
+  /** Delays the end of a sync that ends now until `resume`, because its node is paused. Returns whether there is one. */
+  postpone(nowUs: Micros): boolean {
+    if (!this.isDue(nowUs)) return false;
+    this.endsUs = null;
+    return true;
+  }
+
+  /** Lets the postponed sync end now. Returns whether there is one. */
+  resume(nowUs: Micros): boolean {
+    if (this.endsUs !== null || this.runningLength === 0) return false;
+    this.endsUs = nowUs;
     return true;
   }
 
@@ -181,7 +191,7 @@ export class Disk {
    * one.
    */
   hold(nowUs: Micros, cause: number): boolean {
-    if (!this.postpone(nowUs, Infinity)) return false;
+    if (!this.postpone(nowUs)) return false;
     this.heldFor = cause;
     return true;
   }
@@ -190,7 +200,7 @@ export class Disk {
   letGo(nowUs: Micros): number | null {
     const cause = this.heldFor;
     this.heldFor = null;
-    return cause !== null && this.postpone(Infinity, nowUs) ? cause : null;
+    return cause !== null && this.resume(nowUs) ? cause : null;
   }
 
   crash(): CrashDamage {

@@ -7,8 +7,11 @@ import { assert, unreachable } from '../base/assert.ts';
 import { digestJson } from '../base/digest.ts';
 import type { Effect } from '../protocol.ts';
 import type { PendingWrite } from './disk.ts';
+import type { Fault } from './plan.ts';
 import type { Watch } from './triggers.ts';
 import type { NodeProcess, World } from './world.ts';
+
+type Of<Type extends Effect['type']> = Effect & { readonly type: Type };
 
 /** The numbers that stand in the digest for answers, for signals, and for commands without effect. */
 const ANSWER = { ok: 1, redirect: 2, fail: 3, unknown: 4 };
@@ -25,12 +28,10 @@ export function execute(
   const { life } = process;
   const outer = world.executing;
   world.executing = process.id;
-  for (const effect of effects) {
-    if (!lives(process, life)) break;
-    const watches = world.triggers.any ? world.triggers.waitingFor(effect.type) : undefined;
-    if (watches !== undefined && watches.before.length > 0) trigger(world, process, watches.before, effect);
-    if (lives(process, life)) perform(world, process, effect, madeAt);
-    if (watches !== undefined && watches.after.length > 0 && lives(process, life)) trigger(world, process, watches.after, effect);
+  for (let i = 0; i < effects.length && process.runningLife === life; i++) {
+    const effect = effects[i];
+    assert(effect !== undefined, 'a list of effects has no gaps');
+    perform(world, process, effect, madeAt);
   }
   world.executing = outer;
 }
@@ -39,7 +40,7 @@ export function execute(
 export function release(world: World, process: NodeProcess, writes: readonly PendingWrite[]): void {
   const { life } = process;
   for (const { write, length } of writes) {
-    if (!lives(process, life)) return;
+    if (process.runningLife !== life) return;
     triggerDurable(world, process, write);
     execute(world, process, write.then, length);
   }
@@ -53,64 +54,66 @@ export function syncNext(world: World, process: NodeProcess): void {
 }
 
 function perform(world: World, process: NodeProcess, effect: Effect, madeAt: number | null): void {
-  const { digest, hooks, nowUs } = world;
-  switch (effect.type) {
-    case 'send': {
-      digest.word(effect.to);
-      world.subject.protocol.fingerprint(effect.message, digest);
-      const made = madeAt ?? process.disk.length;
-      const hung = madeAt !== null;
-      for (const observer of hooks.sent) observer.sent(process.id, effect.to, effect.message, made, hung);
-      world.network.send(process.id, effect.to, effect.message, nowUs, world.event);
-      break;
-    }
-    case 'persist':
-      persist(world, process, effect, madeAt);
-      break;
-    case 'resume':
-      digest.word(RESUME);
-      world.push(nowUs, { type: 'resume', node: process.id, life: process.life, signal: effect.signal });
-      break;
-    case 'setTimer': {
-      const { minUs, maxUs } = effect;
-      assert(minUs >= 0 && minUs <= maxUs, 'a timer is set to a span of time, from minUs up to maxUs');
-      const timer = world.timer(process, effect.timer);
-      timer.minUs = minUs;
-      timer.maxUs = maxUs;
-      world.setTimer(process, timer);
-      break;
-    }
-    case 'cancelTimer': {
-      const timer = world.timer(process, effect.timer);
-      digest.word(~timer.nameHash);
-      timer.alarm.cancel();
-      break;
-    }
-    case 'apply':
-      apply(world, process, effect);
-      break;
-    case 'reply':
-      reply(world, process, effect);
-      break;
-    default:
-      unreachable(effect);
+  const { type } = effect;
+  const watches = world.triggers.waitingFor(type);
+  if (watches !== null && watches.before.length > 0) {
+    trigger(world, process, watches.before, effect);
+    if (!process.up) return;
   }
+  switch (type) {
+    case 'send': send(world, process, effect, madeAt); break;
+    case 'persist': persist(world, process, effect, madeAt); break;
+    case 'setTimer': setTimer(world, process, effect); break;
+    case 'apply': apply(world, process, effect); break;
+    case 'reply': reply(world, process, effect); break;
+    case 'resume': resume(world, process, effect); break;
+    case 'cancelTimer': cancelTimer(world, process, effect); break;
+    default: unreachable(effect);
+  }
+  if (watches !== null && watches.after.length > 0 && process.up) trigger(world, process, watches.after, effect);
 }
 
-function apply({ digest, hooks }: World, process: NodeProcess, effect: Effect & { readonly type: 'apply' }): void {
+function send(world: World, { id, disk }: NodeProcess, { to, message }: Of<'send'>, madeAt: number | null): void {
+  const { digest } = world;
+  digest.word(to);
+  world.subject.protocol.fingerprint(message, digest);
+  world.hooks.sent?.(id, to, message, madeAt ?? disk.length, madeAt !== null);
+  world.network.send(id, to, message, world.nowUs, world.event);
+}
+
+function resume(world: World, { id, life }: NodeProcess, { signal }: Of<'resume'>): void {
+  world.digest.word(RESUME);
+  world.push(world.nowUs, { type: 'resume', node: id, life, signal });
+}
+
+function setTimer(world: World, process: NodeProcess, { timer: name, minUs, maxUs }: Of<'setTimer'>): void {
+  assert(minUs >= 0 && minUs <= maxUs, 'a timer is set to a span of time, from minUs up to maxUs');
+  const timer = world.timer(process, name);
+  timer.minUs = minUs;
+  timer.maxUs = maxUs;
+  world.setTimer(process, timer);
+}
+
+function cancelTimer(world: World, process: NodeProcess, { timer: name }: Of<'cancelTimer'>): void {
+  const timer = world.timer(process, name);
+  world.digest.word(~timer.nameHash);
+  timer.alarm.cancel();
+}
+
+function apply({ digest, hooks }: World, process: NodeProcess, effect: Of<'apply'>): void {
   const { index, command, stateHash, tookEffect = true } = effect;
   digest.word(index);
   digest.word(stateHash);
   if (!tookEffect) digest.word(WITHOUT_EFFECT);
-  for (const observer of hooks.applied) observer.applied(process.id, index, command, stateHash, tookEffect);
+  hooks.applied?.(process.id, index, command, stateHash, tookEffect);
 }
 
-function reply(world: World, process: NodeProcess, { request, answer }: Effect & { readonly type: 'reply' }): void {
+function reply(world: World, process: NodeProcess, { request, answer }: Of<'reply'>): void {
   const { clients, digest, hooks, nowUs } = world;
   digest.word(request);
   digest.word(ANSWER[answer.type]);
   if (answer.type === 'ok') digestJson(answer.result, digest);
-  for (const observer of hooks.replied) observer.replied(process.id, request, answer);
+  hooks.replied?.(process.id, request, answer);
   clients.played.answered(request, answer);
   const receiver = clients.links.receiver(request, process.id);
   if (receiver === undefined) return;
@@ -118,8 +121,7 @@ function reply(world: World, process: NodeProcess, { request, answer }: Effect &
   world.push(nowUs + delayUs, { type: 'answer', client, request, answer });
 }
 
-function persist(world: World, process: NodeProcess, effect: Effect & { readonly type: 'persist' },
-  madeAt: number | null): void {
+function persist(world: World, process: NodeProcess, effect: Of<'persist'>, madeAt: number | null): void {
   const { disk } = process;
   if (disk.fills > 0 && effect.delta.length > 0) {
     world.failDisk(process, 'no-room', disk.fullDownUs);
@@ -133,26 +135,24 @@ function persist(world: World, process: NodeProcess, effect: Effect & { readonly
   const syncedUs = disk.persist(effect, world.nowUs, world.event);
   world.digest.word(effect.delta.length);
   for (const record of effect.delta) world.subject.protocol.fingerprintRecord(record, world.digest);
-  for (const observer of world.hooks.persisted) {
-    observer.persisted(process.id, effect.delta, effect.then, disk.length);
-  }
+  world.hooks.persisted?.(process.id, effect.delta, effect.then, disk.length);
   if (syncedUs !== undefined) world.push(syncedUs, disk);
   if (disk.blockUs > 0 && effect.delta.length > 0) world.pause(process, disk.blockUs);
 }
 
-/** Whether the node has been up since it requested the effects. */
-function lives(process: NodeProcess, life: number): boolean {
-  return process.up && process.life === life;
-}
-
 function triggerDurable(world: World, process: NodeProcess, write: Effect): void {
   const watches = world.triggers.waitingFor('persist');
-  if (watches !== undefined && watches.durable.length > 0) trigger(world, process, watches.durable, write);
+  if (watches !== null && watches.durable.length > 0) trigger(world, process, watches.durable, write);
 }
 
 /** Injects the faults that have waited for this effect. */
 function trigger(world: World, process: NodeProcess, watches: readonly Watch[], effect: Effect): void {
-  for (const fault of world.triggers.reached(watches, process.id, effect, process.state)) {
+  const faults = world.triggers.reached(watches, process.id, effect, process.state);
+  if (faults.length > 0) injectAll(world, process, faults);
+}
+
+function injectAll(world: World, process: NodeProcess, faults: readonly Fault[]): void {
+  for (const fault of faults) {
     const afterUs = 'when' in fault ? fault.afterUs ?? 0 : 0;
     if (afterUs === 0) world.inject(fault, process.id);
     else world.push(world.nowUs + afterUs, { type: 'fault', action: fault, subject: process.id });

@@ -99,7 +99,8 @@ export class Network {
   private readonly named: boolean;
   private readonly host: NetworkHost;
   private readonly links: Link[][] = [];
-  private readonly nodes: readonly NodeId[];
+  /** All links, ordered by sender and then by receiver. */
+  readonly all: Link[] = [];
   /** How many links are closed. */
   private closed = 0;
   /** By name. Empty unless messages are named. */
@@ -109,41 +110,30 @@ export class Network {
     nodes: readonly NodeId[], settings: NetworkSettings, protocol: Protocol, choices: Choices, named: boolean,
     host: NetworkHost,
   ) {
-    this.nodes = nodes;
     this.settings = copyOf(settings);
     this.protocol = protocol;
     this.named = named;
     this.host = host;
     for (const from of nodes) {
       const row: Link[] = [];
-      for (const to of nodes) if (to !== from) row[to] = new Link(from, to, choices.of(`net/${from}>${to}`));
+      for (const to of nodes) if (to !== from) this.all.push(row[to] = new Link(from, to, choices.of(`net/${from}>${to}`)));
       this.links[from] = row;
     }
   }
 
   send(from: NodeId, to: NodeId, message: Message, nowUs: Micros, cause: number): void {
     const link = this.link(from, to);
-    const { settings } = this;
+    const { named, settings } = this;
     const kind = message.type;
-    const ordinal = this.named ? link.nextOrdinal(kind) : 0;
-    const fate = link.choices.decide(messageFate, ordinal, settings, kind);
-    const { lost, fragile, duplicated, duplicateDelayUs } = fate;
-    const delayUs = fate.delayUs + link.extraUs;
-    const envelope: Envelope = {
-      type: 'message', from, to, message, link, name: ordinal === 0 ? '' : `${from}>${to}/${kind}/${ordinal}`,
-      fragile, cutsAtSend: link.cuts, cause, dropped: false,
-      arrived: false,
-    };
+    const ordinal = named ? link.nextOrdinal(kind) : 0;
+    const { lost, fragile, delayUs, duplicated, duplicateDelayUs } = link.choices.decide(messageFate, ordinal, settings, kind);
+    const envelope = envelopeOf(link, message, ordinal === 0 ? '' : `${from}>${to}/${kind}/${ordinal}`, fragile, cause);
     // A fragile message that is sent into a cut link is lost, like the ones that were in flight when it was
     // cut.
-    const cut = fragile && link.blocks > 0;
-    if (lost || cut) this.report(envelope, lost ? 'lost' : 'cut');
-    else this.launch(envelope, this.arrival(link, message, nowUs, delayUs));
-    if (duplicated && !cut) {
-      for (const observer of this.host.hooks.duplicated) observer.duplicated(from, to, message);
-      this.launch({ ...envelope, name: ordinal === 0 ? '' : `${envelope.name}/copy` },
-        this.arrival(link, message, nowUs, delayUs + duplicateDelayUs));
-    }
+    const isCut = link.blocks > 0 && fragile;
+    if (lost || isCut) this.report(envelope, lost ? 'lost' : 'cut');
+    else this.launch(envelope, nowUs, delayUs);
+    if (duplicated && !isCut) this.duplicate(envelope, nowUs, delayUs + duplicateDelayUs);
   }
 
   /** A message reaches the end of its link. Returns whether it arrives. Otherwise it is lost, or waits. */
@@ -179,29 +169,30 @@ export class Network {
   /** Cuts or clogs a link. It is closed until each cut and each clog has ended. */
   close(link: Link, by: 'blocks' | 'clogs'): void {
     const wasOpen = link.open;
-    link[by]++;
-    if (by === 'blocks') link.cuts++;
+    if (by === 'clogs') {
+      link.clogs++;
+    } else {
+      link.blocks++;
+      link.cuts++;
+    }
     if (!wasOpen) return;
     this.closed++;
     this.changed(link);
   }
 
   reopen(link: Link, by: 'blocks' | 'clogs', nowUs: Micros): void {
-    link[by]--;
+    if (by === 'clogs') link.clogs--;
+    else link.blocks--;
     this.opened(link, nowUs);
   }
 
   /** Opens all links. */
   heal(nowUs: Micros): void {
-    for (const from of this.nodes) {
-      for (const to of this.nodes) {
-        if (from === to) continue;
-        const link = this.link(from, to);
-        if (link.open) continue;
-        link.blocks = 0;
-        link.clogs = 0;
-        this.opened(link, nowUs);
-      }
+    for (const link of this.all) {
+      if (link.open) continue;
+      link.blocks = 0;
+      link.clogs = 0;
+      this.opened(link, nowUs);
     }
   }
 
@@ -211,7 +202,7 @@ export class Network {
    */
   calm(nowUs: Micros): void {
     const { fifo, latency: { medianUs } } = this.settings;
-    if (fifo) for (const link of this.all()) if (link.ordinary.lastArrivalUs > nowUs + 2 * medianUs) reconnect(link);
+    if (fifo) for (const link of this.all) if (link.ordinary.lastArrivalUs > nowUs + 2 * medianUs) reconnect(link);
     this.settings = copyOf({ ...this.settings, lossPpm: 0, duplicatePpm: 0, latency: { ...this.settings.latency, tailPpm: 0 } });
   }
 
@@ -240,11 +231,14 @@ export class Network {
     return link;
   }
 
-  all(): readonly Link[] {
-    return this.links.flat();
+  private duplicate({ link, message, name, fragile, cause }: Envelope, nowUs: Micros, delayUs: Micros): void {
+    this.host.hooks.duplicated?.(link.from, link.to, message);
+    this.launch(envelopeOf(link, message, name === '' ? '' : `${name}/copy`, fragile, cause), nowUs, delayUs);
   }
 
-  private launch(envelope: Envelope, arrivalUs: Micros): void {
+  private launch(envelope: Envelope, nowUs: Micros, delayUs: Micros): void {
+    const { link, message } = envelope;
+    const arrivalUs = this.arrival(link, message, nowUs, delayUs + link.extraUs);
     if (this.named) this.inFlight.set(envelope.name, envelope);
     if (!this.settings.held) this.host.push(arrivalUs, envelope);
   }
@@ -282,12 +276,17 @@ export class Network {
   }
 
   private changed({ from, to, open }: Link): void {
-    for (const observer of this.host.hooks.all) observer.linkChanged?.(from, to, open);
+    this.host.hooks.linkChanged?.(from, to, open);
   }
 
   private report({ from, to, message, cause }: Envelope, reason: LossReason): void {
-    for (const observer of this.host.hooks.undelivered) observer.undelivered(from, to, message, reason, cause);
+    this.host.hooks.undelivered?.(from, to, message, reason, cause);
   }
+}
+
+function envelopeOf(link: Link, message: Message, name: string, fragile: boolean, cause: number): Envelope {
+  const { from, to, cuts } = link;
+  return { type: 'message', from, to, message, link, name, fragile, cutsAtSend: cuts, cause, dropped: false, arrived: false };
 }
 
 /**

@@ -46,10 +46,10 @@ export class PlayedClients {
     this.begun.set(client, Math.max(begun, number));
     const before = operation === undefined ? undefined : this.again(client, operation);
     const asked = before?.command ?? command;
-    if (before === undefined) for (const observer of this.hooks.invoked) observer.invoked(client, number, asked);
+    if (before === undefined) this.hooks.invoked?.(client, number, asked);
     if (operation !== undefined) this.repeatable.set(`${client}/${operation}`, { command: asked, attempt: request });
     this.open.set(request, { client, operation: number, mayFollow: operation !== undefined });
-    for (const observer of this.hooks.attempted) observer.attempted(client, number, request, node);
+    this.hooks.attempted?.(client, number, request, node);
     return asked;
   }
 
@@ -64,9 +64,9 @@ export class PlayedClients {
     const { client, operation, mayFollow } = asked;
     const repeatable = this.repeatable.get(`${client}/${operation}`);
     if (mayFollow && repeatable !== undefined) repeatable.attempt = null;
-    if (mayFollow && answer.type === 'unknown') for (const observer of this.hooks.doubted) observer.doubted(client, operation);
+    if (mayFollow && answer.type === 'unknown') this.hooks.doubted?.(client, operation);
     if (mayFollow && answer.type !== 'ok') return;
-    for (const observer of this.hooks.returned) observer.returned(client, operation, answer.type === 'redirect' ? REDIRECTED : answer);
+    this.hooks.returned?.(client, operation, answer.type === 'redirect' ? REDIRECTED : answer);
   }
 
   /** The operation, if it has been attempted before. Its current attempt is given up. */
@@ -74,7 +74,7 @@ export class PlayedClients {
     const before = this.repeatable.get(`${client}/${operation}`);
     if (before === undefined || before.attempt === null) return before;
     this.open.delete(before.attempt);
-    for (const observer of this.hooks.doubted) observer.doubted(client, operation);
+    this.hooks.doubted?.(client, operation);
     return before;
   }
 }

@@ -33,7 +33,7 @@ export class Recovery {
     const { clients, hooks, nowUs } = this.world;
     switch (this.stage) {
       case 'rest':
-        if (nowUs < this.restUntilUs && !hooks.all.every((observer) => observer.mayProbe?.() ?? true)) return false;
+        if (nowUs < this.restUntilUs && !(hooks.mayProbe?.() ?? true)) return false;
         this.begin('tests');
         clients.resume();
         return this.advance();
@@ -43,7 +43,7 @@ export class Recovery {
         clients.close();
         return this.advance();
       case 'closing':
-        if (clients.areBusy || !hooks.all.every((observer) => observer.settled?.() ?? true)) return false;
+        if (clients.areBusy || !(hooks.settled?.() ?? true)) return false;
         this.begin('reads');
         clients.readFrom(this.world.readable());
         return this.advance();

@@ -6,9 +6,10 @@
  * An event is a queue entry that had an effect. Entries that have become meaningless are skipped and not
  * counted.
  */
-import { assert, at } from '../base/assert.ts';
+import { assert } from '../base/assert.ts';
 import type { BootContext, Booted, Effect, Micros, NodeId, RequestId } from '../protocol.ts';
 import type { Choices } from './choices.ts';
+import { TORN } from './disk.ts';
 import { execute } from './effects.ts';
 import type { TimedFault } from './faults/fault-type.ts';
 import type { Envelope } from './network.ts';
@@ -22,8 +23,8 @@ export class Simulator {
   private readonly world: World;
   private readonly timed: readonly TimedFault[];
   private nextTimed = 0;
-  /** The time of that fault, or Infinity. */
-  private nextFaultUs: Micros;
+  /** The time of that fault or of the end, whichever comes first. */
+  private undisturbedUs: Micros = 0;
   private endUs: Micros;
   private readonly maxEvents: number;
   private turn: Turn | null = null;
@@ -35,7 +36,7 @@ export class Simulator {
     this.world = new World(plan, subject, choices, observers, reseeds);
     this.endUs = plan.phases.chaosUs + plan.phases.calmUs;
     this.timed = plan.faults.filter((fault) => 'at' in fault).sort((a, b) => a.at - b.at);
-    this.nextFaultUs = this.timed[0]?.at ?? Infinity;
+    this.awaitFault(0);
     this.start();
   }
 
@@ -88,21 +89,13 @@ export class Simulator {
   next(untilUs: Micros = Infinity): Turn | null {
     assert(this.turn === null, 'the last turn has not been answered');
     const { world } = this;
-    while (!this.over) {
-      if (world.event >= this.maxEvents) return null;
-      const dueUs = world.queue.nextTimeUs;
-      if (this.nextFaultUs < dueUs && this.nextFaultUs <= this.endUs && !world.healed) {
-        if (this.nextFaultUs > untilUs) return null;
-        this.injectTimed();
+    while (!this.over && world.event < this.maxEvents) {
+      const item = world.queue.next;
+      if (item === undefined || item.timeUs > this.undisturbedUs || item.timeUs > untilUs) {
+        if (this.interrupt(untilUs)) return null;
         continue;
       }
-      if (dueUs > untilUs && untilUs < this.endUs) return null;
-      if (dueUs > this.endUs) {
-        this.finish(world.calmUs > 0);
-        return null;
-      }
-      const item = world.queue.pop();
-      assert(item !== undefined, 'the queue is empty');
+      world.queue.pop();
       world.nowUs = item.timeUs;
       const turn = surface(world, item);
       if (turn !== null) return this.turn = turn;
@@ -117,7 +110,7 @@ export class Simulator {
     assert(turn?.type === 'step', 'no step is awaited');
     assert(Array.isArray(effects), 'a step is answered with a list of effects');
     this.turn = null;
-    for (const observer of world.hooks.stepped) observer.stepped(turn.node, turn.event, effects, turn.state);
+    world.hooks.stepped?.(turn.node, turn.event, effects, turn.state);
     execute(world, world.process(turn.node), effects, null);
   }
 
@@ -130,14 +123,14 @@ export class Simulator {
     const process = world.process(turn.node);
     if (!booted.ok) {
       process.refused = true;
-      for (const observer of world.hooks.all) observer.refused?.(process.id, booted.reason, turn.context.recovered);
+      world.hooks.refused?.(process.id, booted.reason, turn.context.recovered);
       return;
     }
     process.disk.repair();
-    process.up = true;
+    process.runningLife = process.life;
     process.state = booted.state;
     const recovered = readable(turn.context.recovered);
-    for (const observer of world.hooks.booted) observer.booted(process.id, booted.state, recovered);
+    world.hooks.booted?.(process.id, booted.state, recovered);
     execute(world, process, booted.effects, null);
   }
 
@@ -161,6 +154,7 @@ export class Simulator {
     assert(calmUs > 0, 'a calm that lasts', calmUs);
     world.calmUs = calmUs;
     this.endUs = atUs + calmUs;
+    this.awaitFault(this.nextTimed);
     world.queue.pushAhead(atUs, [{ cause: 0, task: { type: 'heal' } }]);
   }
 
@@ -169,20 +163,41 @@ export class Simulator {
     if (this.over) return;
     this.over = true;
     this.world.digest.word(this.world.choices.drawn());
-    for (const observer of this.world.hooks.all) observer.ended?.(calm);
+    this.world.hooks.ended?.(calm);
     this.world.release();
   }
 
-  private injectTimed(): void {
-    const fault = at(this.timed, this.nextTimed++);
-    this.nextFaultUs = this.timed[this.nextTimed]?.at ?? Infinity;
+  /** Handles what comes before the next queue entry: a timed fault, `untilUs` or the end. Returns whether to stop. */
+  private interrupt(untilUs: Micros): boolean {
+    const { world, endUs } = this;
+    const dueUs = world.queue.nextTimeUs;
+    const fault = this.timed[this.nextTimed];
+    if (fault !== undefined && fault.at < dueUs && fault.at <= endUs) {
+      if (world.healed) this.awaitFault(this.timed.length);
+      else if (fault.at > untilUs) return true;
+      else this.injectTimed(fault);
+      return false;
+    }
+    if (dueUs > untilUs && untilUs < endUs) return true;
+    assert(dueUs > endUs, 'the queue is empty');
+    this.finish(world.calmUs > 0);
+    return true;
+  }
+
+  private injectTimed(fault: TimedFault): void {
+    this.awaitFault(this.nextTimed + 1);
     this.act(fault, fault.at);
+  }
+
+  private awaitFault(place: number): void {
+    this.nextTimed = place;
+    this.undisturbedUs = Math.min(this.timed[place]?.at ?? Infinity, this.endUs);
   }
 
   private start(): void {
     const { world } = this;
     const { phases } = world.plan;
-    for (const observer of world.hooks.all) observer.phase?.('chaos');
+    world.hooks.phase?.('chaos');
     for (const process of world.processes) world.restart(process, 0);
     world.clients.start();
     if (phases.calmUs > 0) world.push(phases.chaosUs, { type: 'heal' });
@@ -191,6 +206,6 @@ export class Simulator {
 
 /** The records up to the first one that was damaged by an interrupted write. The later ones do not count. */
 function readable(recovered: BootContext['recovered']): BootContext['recovered'] {
-  const damaged = recovered.findIndex((record) => typeof record === 'object' && record !== null && 'synced' in record && record.synced === false);
+  const damaged = recovered.indexOf(TORN);
   return damaged < 0 ? recovered : recovered.slice(0, damaged + 1);
 }

@@ -5,7 +5,7 @@
  */
 import { unreachable } from '../base/assert.ts';
 import type { Queued } from '../base/event-queue.ts';
-import type { BootContext, Micros, NodeEvent, NodeId } from '../protocol.ts';
+import type { BootContext, NodeEvent, NodeId } from '../protocol.ts';
 import type { Client } from './client.ts';
 import type { Disk } from './disk.ts';
 import { release, syncNext } from './effects.ts';
@@ -37,7 +37,7 @@ export function surface(world: World, item: Queued<Task>): Turn | null {
     case 'boot': return bootNode(world, task, cause);
     case 'fire': {
       const process = world.process(task.node);
-      if (!process.up || process.life !== task.life || deferred(world, process, task, cause)) return null;
+      if (process.runningLife !== task.life || deferred(world, process, task, cause)) return null;
       const timer = world.timer(process, task.timer);
       timer.alarm.cancel();
       return timerTurn(world, process, timer, cause);
@@ -68,7 +68,8 @@ function deliverMessage(world: World, envelope: Envelope): Turn | null {
   }
   world.begin(envelope.cause, KIND.message, (envelope.from << 12) ^ envelope.to);
   const { from, message } = envelope;
-  return stepTurn(process, { type: 'message', nowUs: clock(world, process), wallUs: wall(world, process), from, message });
+  const nowUs = process.clock.monotonic(world.nowUs);
+  return stepTurn(process, { type: 'message', nowUs, wallUs: process.clock.wall(nowUs), from, message });
 }
 
 function timerDue(world: World, timer: NodeTimer, cause: number): Turn | null {
@@ -85,20 +86,21 @@ function timerDue(world: World, timer: NodeTimer, cause: number): Turn | null {
 function timerTurn(world: World, process: NodeProcess, timer: NodeTimer, cause: number): Turn {
   world.begin(cause, KIND.timer, process.id);
   world.digest.word(timer.nameHash);
-  return stepTurn(process, { type: 'timer', nowUs: clock(world, process), wallUs: wall(world, process), timer: timer.name });
+  const nowUs = process.clock.monotonic(world.nowUs);
+  return stepTurn(process, { type: 'timer', nowUs, wallUs: process.clock.wall(nowUs), timer: timer.name });
 }
 
 function completeSync(world: World, disk: Disk, cause: number): Turn | null {
   const process = world.process(disk.node);
   if (process.pausedUntilUs > 0) {
-    if (disk.postpone(world.nowUs, Infinity)) deferred(world, process, disk, cause);
+    if (disk.postpone(world.nowUs)) deferred(world, process, disk, cause);
     return null;
   }
   if ((disk.stalls > 0 || disk.error !== null) && isKept(world, process, disk, cause)) return null;
   const writes = disk.complete(world.nowUs);
   if (writes === undefined) return null;
   world.begin(cause, KIND.sync, disk.node);
-  for (const observer of world.hooks.durable) observer.durable(disk.node, disk.durableLength);
+  world.hooks.durable?.(disk.node, disk.durableLength);
   release(world, process, writes);
   if (process.up) syncNext(world, process);
   return null;
@@ -117,10 +119,11 @@ function isKept(world: World, process: NodeProcess, disk: Disk, cause: number): 
 
 function resumeNode(world: World, task: Resumption, cause: number): Turn | null {
   const process = world.process(task.node);
-  if (!process.up || process.life !== task.life || deferred(world, process, task, cause)) return null;
+  if (process.runningLife !== task.life || deferred(world, process, task, cause)) return null;
   world.begin(cause, KIND.resume, task.node);
   const { signal } = task;
-  return stepTurn(process, { type: 'resumed', nowUs: clock(world, process), wallUs: wall(world, process), signal });
+  const nowUs = process.clock.monotonic(world.nowUs);
+  return stepTurn(process, { type: 'resumed', nowUs, wallUs: process.clock.wall(nowUs), signal });
 }
 
 function wakeClient(world: World, client: Client, cause: number): null {
@@ -138,8 +141,8 @@ function deliverRequest(world: World, task: RequestArrival, cause: number): Turn
   world.begin(cause, KIND.request, task.node);
   world.digest.word(task.request);
   const { request, command } = task;
-  return stepTurn(process,
-    { type: 'request', nowUs: clock(world, process), wallUs: wall(world, process), request, command });
+  const nowUs = process.clock.monotonic(world.nowUs);
+  return stepTurn(process, { type: 'request', nowUs, wallUs: process.clock.wall(nowUs), request, command });
 }
 
 function deliverAnswer(world: World, task: AnswerArrival, cause: number): null {
@@ -157,7 +160,7 @@ function deliverAnswer(world: World, task: AnswerArrival, cause: number): null {
  * the heal.
  */
 function carryOut(world: World): void {
-  for (const action of world.clients.takeOrders()) world.inject(action, null);
+  if (world.clients.hasOrders) for (const action of world.clients.takeOrders()) world.inject(action, null);
 }
 
 function bootNode(world: World, task: Boot, cause: number): Turn | null {
@@ -166,13 +169,13 @@ function bootNode(world: World, task: Boot, cause: number): Turn | null {
   world.begin(cause, KIND.boot, process.id);
   process.life++;
   const { plan, subject } = world;
+  const nowUs = process.clock.monotonic(world.nowUs);
   return {
     type: 'boot',
     node: process.id,
     context: {
       id: process.id, nodes: plan.nodes, settings: subject.settings, recovered: process.disk.contents(),
-      nowUs: clock(world, process), wallUs: wall(world, process),
-      drawSeed: () => world.drawSeed(process),
+      nowUs, wallUs: process.clock.wall(nowUs), drawSeed: () => world.drawSeed(process),
     },
   };
 }
@@ -186,10 +189,10 @@ function endLastingFault(world: World, task: FaultEnd, cause: number): null {
 
 function healWorld(world: World, cause: number): null {
   world.begin(cause, KIND.heal, 0);
-  for (const observer of world.hooks.all) observer.phase?.('heal');
+  world.hooks.phase?.('heal');
   world.healAll();
   const recovery = new Recovery(world);
-  for (const observer of world.hooks.all) observer.phase?.('calm');
+  world.hooks.phase?.('calm');
   return tick(world, recovery);
 }
 
@@ -208,14 +211,6 @@ function deferred(world: World, process: NodeProcess, task: Task, cause: number)
 
 function stepTurn(process: NodeProcess, event: NodeEvent): Turn {
   return { type: 'step', node: process.id, state: process.state, event };
-}
-
-function clock(world: World, process: NodeProcess): Micros {
-  return process.clock.monotonic(world.nowUs);
-}
-
-function wall(world: World, process: NodeProcess): Micros {
-  return process.clock.wall(world.nowUs);
 }
 
 type Boot = Task & { readonly type: 'boot' };

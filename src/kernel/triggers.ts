@@ -31,11 +31,11 @@ export interface Watch {
 }
 
 /** The triggers that wait for one type of effect. */
-type Watches = { readonly effect: Effect['type'] } & { [side in Side]: readonly Watch[] };
+type Watches = { [side in Side]: readonly Watch[] };
 
 export class Triggers {
-  /** Only the types of effects that a trigger still waits for. They are so few that a search is faster than a map. */
-  private byEffect: Watches[] = [];
+  /** By type of effect; null if no trigger waits for effects of this type. */
+  private waiting = noWatches();
 
   constructor(faults: readonly Fault[], points: { readonly [name: string]: Point }) {
     for (const fault of faults) {
@@ -46,14 +46,19 @@ export class Triggers {
     }
   }
 
-  get any(): boolean {
-    return this.byEffect.length > 0;
-  }
-
-  /** Undefined if no trigger waits for effects of this type. */
-  waitingFor(effect: Effect['type']): Watches | undefined {
-    for (const watches of this.byEffect) if (watches.effect === effect) return watches;
-    return undefined;
+  /** Null if no trigger waits for effects of this type. `waiting[effect]` would take several times as long. */
+  waitingFor(effect: Effect['type']): Watches | null {
+    const { waiting } = this;
+    switch (effect) {
+      case 'send': return waiting.send;
+      case 'persist': return waiting.persist;
+      case 'setTimer': return waiting.setTimer;
+      case 'apply': return waiting.apply;
+      case 'reply': return waiting.reply;
+      case 'resume': return waiting.resume;
+      case 'cancelTimer': return waiting.cancelTimer;
+      default: return null;
+    }
   }
 
   /** The faults of `watches` whose triggers fire because of this effect. Each trigger fires once. */
@@ -67,7 +72,7 @@ export class Triggers {
   }
 
   disarm(): void {
-    this.byEffect = [];
+    this.waiting = noWatches();
   }
 
   private fire(watch: Watch): readonly Fault[] {
@@ -82,7 +87,7 @@ export class Triggers {
   private retire(done: Watch): void {
     const watches = this.watchesOf(done.point);
     watches[done.side] = watches[done.side].filter((watch) => watch !== done);
-    this.byEffect = this.byEffect.filter(({ before, after, durable }) => before.length + after.length + durable.length > 0);
+    if (watches.before.length + watches.after.length + watches.durable.length === 0) this.waiting[done.point.effect] = null;
   }
 
   private arm(fault: Fault, { point: name, side, node, nth }: When, point: Point): void {
@@ -97,15 +102,15 @@ export class Triggers {
   }
 
   private watchesOf({ effect }: Point): Watches {
-    const known = this.waitingFor(effect);
-    if (known !== undefined) return known;
-    const watches: Watches = { effect, before: [], after: [], durable: [] };
-    this.byEffect.push(watches);
-    return watches;
+    return this.waiting[effect] ??= { before: [], after: [], durable: [] };
   }
 }
 
 const NONE: readonly Fault[] = [];
+
+function noWatches(): { [effect in Effect['type']]: Watches | null } {
+  return { send: null, persist: null, resume: null, setTimer: null, cancelTimer: null, apply: null, reply: null };
+}
 
 function lowest(waiting: Watch['waiting']): number {
   let next = Infinity;

@@ -54,7 +54,8 @@ export class NodeProcess {
   seedChoices: Chooser | null = null;
   /** Counts the boots. */
   life = 0;
-  up = false;
+  /** Like `life` while the node is up, and 0 while it is down. */
+  runningLife = 0;
   /** The node refused to start from the records on its disk. */
   refused = false;
   /** The node was switched off for good. */
@@ -70,6 +71,10 @@ export class NodeProcess {
     this.disk = new Disk(id, journals.get(id) ?? [], disk, choices.of(`disk/${id}`), protocol);
     this.clock = new NodeClock(clocks.driftPpm[id] ?? 0);
     this.timerChoices = choices.of(`timer/${id}`);
+  }
+
+  get up(): boolean {
+    return this.runningLife > 0;
   }
 }
 
@@ -144,7 +149,7 @@ export class World implements Moment, NetworkHost, ClientHost {
   begin(cause: number, kind: KindNumber, node: number): void {
     this.event++;
     this.cause = cause;
-    for (const observer of this.hooks.began) observer.began(OCCURRENCES[kind]);
+    this.hooks.began?.(OCCURRENCES[kind]);
     this.digest.word(this.nowUs | 0);
     this.digest.word((kind << 24) ^ node);
     if (this.nextReseed < this.reseeds.length) this.reseedIfDue();
@@ -161,7 +166,7 @@ export class World implements Moment, NetworkHost, ClientHost {
   /** Injects a fault now. `subject` is the node at which its trigger fired. */
   inject(fault: FaultAction, subject: NodeId | null): void {
     digestJson(fault, this.digest);
-    for (const observer of this.hooks.all) observer.fault?.(fault, subject, this.plan.nodes);
+    this.hooks.fault?.(fault, subject, this.plan.nodes);
     typeOf(fault, this.faultTypes).inject(this, fault, (target) => {
       if (target !== 'subject') return target;
       assert(subject !== null, 'only a triggered fault has a subject');
@@ -212,7 +217,7 @@ export class World implements Moment, NetworkHost, ClientHost {
     if (!process.up) return;
     process.pausedUntilUs = Math.max(process.pausedUntilUs, this.nowUs + forUs);
     this.push(process.pausedUntilUs, { type: 'unpause', node: process.id });
-    for (const observer of this.hooks.all) observer.paused?.(process.id, process.pausedUntilUs);
+    this.hooks.paused?.(process.id, process.pausedUntilUs);
   }
 
   /**
@@ -225,14 +230,14 @@ export class World implements Moment, NetworkHost, ClientHost {
     process.parked = [];
     for (const { task } of parked) {
       if (task.type === 'timer') task.alarm.set(this.nowUs);
-      else if (task.type === 'sync') task.postpone(Infinity, this.nowUs);
+      else if (task.type === 'sync') task.resume(this.nowUs);
     }
     this.queue.pushAhead(this.nowUs, parked);
   }
 
   crash(process: NodeProcess): void {
     if (!process.up) return;
-    process.up = false;
+    process.runningLife = 0;
     const { state } = process;
     process.state = undefined;
     this.unpause(process);
@@ -241,7 +246,7 @@ export class World implements Moment, NetworkHost, ClientHost {
     this.digest.word((damage.unsynced << 12) ^ (damage.kept << 1) ^ Number(damage.torn));
     const unwritten = this.subject.protocol.unwritten?.(state) ?? 0;
     const loss = unwritten === 0 ? damage : { ...damage, unsynced: damage.unsynced + unwritten };
-    for (const observer of this.hooks.all) observer.crashed?.(process.id, loss);
+    this.hooks.crashed?.(process.id, loss);
     this.subject.protocol.release?.(state);
   }
 
@@ -253,7 +258,7 @@ export class World implements Moment, NetworkHost, ClientHost {
 
   /** The disk of a node fails, so the node crashes. It restarts after `downUs`, if given. */
   failDisk(process: NodeProcess, failure: DiskFailure, downUs: Micros | undefined): void {
-    for (const observer of this.hooks.all) observer.diskFailed?.(process.id, failure);
+    this.hooks.diskFailed?.(process.id, failure);
     this.crash(process);
     if (downUs !== undefined) this.restart(process, this.nowUs + downUs);
   }
@@ -305,9 +310,9 @@ export class World implements Moment, NetworkHost, ClientHost {
 
   /** The running nodes that belong to the system, as far as the observers know. */
   readable(): readonly NodeId[] {
-    const known = this.hooks.all.map((observer) => observer.members?.());
+    const members = this.hooks.members?.();
     const running = this.processes.filter(({ id, up }) => up && !this.isService(id)).map(({ id }) => id);
-    return running.filter((id) => known.every((members) => members?.includes(id) ?? true));
+    return running.filter((id) => members?.includes(id) ?? true);
   }
 
   isCut(from: NodeId, to: NodeId): boolean {

@@ -16,7 +16,7 @@ import { Simulator } from '../kernel/simulator.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import type { Inspection, System } from '../systems/system.ts';
 import { findVariant } from '../systems/variants.ts';
-import type { Case, ChoiceTable } from './case-type.ts';
+import type { Case, ChoiceTable, StopAt } from './case-type.ts';
 import { reaches } from './kills.ts';
 import { EndlessLoop, withinTimeLimit } from './time-limit.ts';
 
@@ -60,15 +60,11 @@ export type Watcher = (moment: Moment, inspection: Inspection) => Observer;
  */
 export function run(testCase: Case, system: System, watchers: readonly Watcher[] = []): Outcome {
   const running = prepare(testCase, system, makeChoices(testCase.plan, testCase.choices), watchers);
-  const { simulator, inspection } = running;
-  const { violations } = inspection;
-  const { stopAt } = testCase;
-  const isOver = (): boolean => violations.length > 0 && stopAt !== 'end' && reaches(violations, stopAt);
   let thrown: Violation | null = null;
   try {
-    driveToEnd(running, isOver);
+    driveToEnd(running, testCase.stopAt);
   } catch (error) {
-    thrown = violationOf(error, simulator);
+    thrown = violationOf(error, running.simulator);
   }
   return outcomeOf(running, thrown, testCase.maxEvents);
 }
@@ -76,13 +72,15 @@ export function run(testCase: Case, system: System, watchers: readonly Watcher[]
 /** This many events take a fraction of a second, unless one of them never ends. */
 const EVENTS_WITHIN_LIMIT = 10_000;
 
-function driveToEnd({ simulator, protocol }: Running, isOver: () => boolean): void {
+function driveToEnd({ simulator, protocol, inspection: { violations } }: Running, stopAt: StopAt): void {
+  const { moment } = simulator;
+  const isOver = (): boolean => stopAt !== 'end' && reaches(violations, stopAt);
   let pauseAt = 0;
-  const isPaused = (): boolean => simulator.moment.event >= pauseAt;
+  const stops = (): boolean => moment.event >= pauseAt || (violations.length > 0 && isOver());
   do {
-    pauseAt = simulator.moment.event + EVENTS_WITHIN_LIMIT;
-    withinTimeLimit(() => { drive(simulator, protocol, Infinity, () => isOver() || isPaused()); });
-  } while (isPaused() && !isOver());
+    pauseAt = moment.event + EVENTS_WITHIN_LIMIT;
+    withinTimeLimit(() => { drive(simulator, protocol, Infinity, stops); });
+  } while (moment.event >= pauseAt && !isOver());
   simulator.finish(false);
 }
 

@@ -135,9 +135,10 @@ describe('a disk', () => {
   test('ends a postponed sync later', () => {
     const disk = new Disk(1, [], settings, luck());
     disk.persist(write('a'), 0, 1);
-    expect(disk.postpone(9, 50)).toBe(false);
-    expect(disk.postpone(10, 50)).toBe(true);
+    expect(disk.postpone(9)).toBe(false);
+    expect(disk.postpone(10)).toBe(true);
     expect(disk.complete(10)).toBeUndefined();
+    expect(disk.resume(50)).toBe(true);
     expect(deltas(disk.complete(50))).toEqual([['a']]);
   });
 

@@ -17,7 +17,7 @@ export const lag: FaultType<typeof fields> = {
       world.endLater(forUs, () => { link.extraUs -= extraUs; });
     }
   },
-  heal: (world) => { for (const link of world.network.all()) link.extraUs = 0; },
+  heal: (world) => { for (const link of world.network.all) link.extraUs = 0; },
   describe: ({ from, to, extraUs, forUs }, words) =>
     `delay messages from ${words.node(from)} to ${words.node(to)} by ${duration(extraUs)}${lasting(forUs)}`,
   sentence: ({ from, to, extraUs, forUs }, words) =>

@@ -14,7 +14,7 @@ export const retire: FaultType<typeof fields, 'permanent-failure'> = {
     process.retired = true;
     world.clients.retire(process.id);
     world.crash(process);
-    for (const observer of world.hooks.all) observer.retired?.(process.id);
+    world.hooks.retired?.(process.id);
   },
   describe: ({ node }, words) => `shut down ${words.node(node)} for good`,
   sentence: ({ node }, words) => `${words.node(node)} is shut down for good`,

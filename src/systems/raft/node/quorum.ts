@@ -42,6 +42,5 @@ function reachedBy(state: RaftState, voter: NodeId, reached: (follower: Progress
 }
 
 export function progressOf(state: RaftState, id: NodeId): Progress | undefined {
-  for (const progress of state.progress) if (progress.id === id) return progress;
-  return undefined;
+  return state.progress.find((progress) => progress.id === id);
 }
