@@ -26,8 +26,7 @@ export class Checks {
   /** In the order of events. */
   readonly violations: Violation[] = [];
   readonly unknowns: Unknown[] = [];
-  /** How often this run has reached each goal. Those that it has not reached are missing. */
-  readonly reached = new Map<string, number>();
+  private readonly counts = new Map<string, { times: number }>();
   private readonly moment: Moment;
   private readonly onViolation: ((violation: Violation) => void) | undefined;
   private readonly checkers = new Map<string, Checker>();
@@ -43,6 +42,13 @@ export class Checks {
     this.facts = facts;
     // The ghosts learn each fact before the checkers, which rely on that.
     const listeners: [owner: string, listener: Partial<Facts>][] = [['ghosts', ghosts.listener]];
+    const reach = (goal: string): void => { (this.counts.get(goal) ?? this.startCount(goal)).times++; };
+    for (const { names, watch } of goals) {
+      listeners.push([`goal ${names[0]} or a related one`, watch(reach, ghosts)]);
+    }
+    this.gauges = gauges.map((make) => make(moment, ghosts));
+    for (const gauge of this.gauges) listeners.push(['gauge', gauge.facts]);
+    // Checkers come last, because some runs have more of them. All other listeners then keep their places (`tellers.ts`).
     const report: Report = (finding) => this.violated(finding);
     const giveUp = ({ name }: Checker, reason: string): void => this.giveUp(name, reason);
     for (const create of checkers) {
@@ -50,15 +56,14 @@ export class Checks {
       this.checkers.set(checker.name, checker);
       listeners.push([checker.name, checker]);
     }
-    const reach = (goal: string): void => { this.reached.set(goal, (this.reached.get(goal) ?? 0) + 1); };
-    for (const { names, watch } of goals) {
-      listeners.push([`goal ${names[0]} or a related one`, watch(reach, ghosts)]);
-    }
-    this.gauges = gauges.map((make) => make(moment, ghosts));
-    for (const gauge of this.gauges) listeners.push(['gauge', gauge.facts]);
     this.stream = new FactStream(facts, listeners, (owner, error) => {
       this.giveUp(owner, error instanceof Error ? error.message : String(error));
     });
+  }
+
+  /** How often this run has reached each goal. Those that it has not reached are missing. */
+  get reached(): ReadonlyMap<string, number> {
+    return new Map([...this.counts].map(([goal, { times }]) => [goal, times]));
   }
 
   /** Tells all later facts to `listener` too. */
@@ -85,6 +90,12 @@ export class Checks {
   mayProbe(): boolean {
     for (const checker of this.checkers.values()) if (checker.mayProbe?.() === false) return false;
     return true;
+  }
+
+  private startCount(goal: string): { times: number } {
+    const count = { times: 0 };
+    this.counts.set(goal, count);
+    return count;
   }
 
   private violated(finding: Parameters<Report>[0]): void {

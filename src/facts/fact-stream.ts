@@ -2,20 +2,20 @@
  * Passes each fact to its listeners, in the order in which they were added. A listener that throws is reported to `onThrow`,
  * and the others still get the fact.
  */
-import { addTo } from '../base/maps.ts';
-import { Facts, ignored } from './facts.ts';
+import { at } from '../base/assert.ts';
+import { Facts } from './facts.ts';
+import { type Hear, tellerMakerOf } from './tellers.ts';
 
-/** Any function of a listener. The parameters are `never` because the facts have different ones. */
-type Hear = (a: never, b: never, c: never, d: never, e: never) => void;
-
-interface Listener {
-  readonly owner: string;
-  readonly hear: Hear;
+/** The listeners of one fact, and their owners. */
+interface Audience {
+  readonly fact: keyof Facts;
+  readonly owners: string[];
+  readonly listeners: (Hear | undefined)[];
 }
 
 export class FactStream {
   private readonly facts: Facts;
-  private readonly listeners = new Map<string, readonly Listener[]>();
+  private readonly audiences = new Map<string, Audience>();
   private readonly onThrow: (owner: string, error: unknown) => void;
 
   /** Calling a function of `facts` tells that fact to the listeners, which are given by owner. */
@@ -24,64 +24,49 @@ export class FactStream {
   ) {
     this.facts = facts;
     this.onThrow = onThrow;
-    const byName = new Map<string, Listener[]>();
-    for (const [owner, listener] of listeners) {
-      eachFunction(listener, (name, hear) => { addTo(byName, name, { owner, hear }); });
-    }
-    for (const [name, known] of byName) this.connect(name, known);
+    for (const [owner, listener] of listeners) this.enrol(owner, listener);
+    for (const audience of this.audiences.values()) this.connect(audience);
   }
 
   add(owner: string, listener: Partial<Facts>): void {
-    eachFunction(listener, (name, hear) => { this.connect(name, [...this.listeners.get(name) ?? [], { owner, hear }]); });
+    this.enrol(owner, listener);
+    for (const audience of this.audiences.values()) if (audience.owners.includes(owner)) this.connect(audience);
   }
 
   /** Removes all functions of an owner. They still receive the fact that is being told. */
   remove(owner: string): void {
-    for (const [name, listeners] of this.listeners) {
-      const others = listeners.filter((listener) => listener.owner !== owner);
-      if (others.length < listeners.length) this.connect(name, others);
+    for (const audience of this.audiences.values()) {
+      const { owners, listeners } = audience;
+      if (!owners.includes(owner)) continue;
+      for (const [place, each] of owners.entries()) if (each === owner) listeners[place] = undefined;
+      this.connect(audience);
     }
   }
 
-  private connect(name: string, listeners: readonly Listener[]): void {
-    this.listeners.set(name, listeners);
-    Reflect.set(this.facts, name, tellerOf(listeners, this.onThrow));
-  }
-}
-
-/** Half of all facts have a single listener, for which a loop would cost more than the call. */
-function tellerOf(listeners: readonly Listener[], onThrow: (owner: string, error: unknown) => void): Hear {
-  const [first] = listeners;
-  if (first === undefined) return ignored;
-  if (listeners.length === 1) {
-    const { owner, hear } = first;
-    return (a, b, c, d, e) => {
-      try {
-        hear(a, b, c, d, e);
-      } catch (error) {
-        onThrow(owner, error);
-      }
-    };
-  }
-  return (a, b, c, d, e) => {
-    for (const { owner, hear } of listeners) {
-      try {
-        hear(a, b, c, d, e);
-      } catch (error) {
-        onThrow(owner, error);
-      }
+  private enrol(owner: string, listener: Partial<Facts>): void {
+    for (const name of Object.keys(listener)) {
+      const audience = this.audiences.get(name) ?? this.open(name);
+      if (audience === undefined) continue;
+      audience.owners.push(owner);
+      audience.listeners.push(listener[audience.fact]);
     }
-  };
+  }
+
+  /** Returns undefined if there is no such fact. */
+  private open(name: string): Audience | undefined {
+    if (!isFact(name)) return undefined;
+    const audience: Audience = { fact: name, owners: [], listeners: [] };
+    this.audiences.set(name, audience);
+    return audience;
+  }
+
+  private connect({ fact, owners, listeners }: Audience): void {
+    const make = tellerMakerOf(fact, listeners.length);
+    Reflect.set(this.facts, fact, make(listeners.slice(), (place, error) => { this.onThrow(at(owners, place), error); }));
+  }
 }
 
 const NAMES: ReadonlySet<string> = new Set(Object.keys(new Facts()));
-
-function eachFunction(listener: Partial<Facts>, visit: (name: string, hear: Hear) => void): void {
-  for (const name of Object.keys(listener)) {
-    const hear: Hear | undefined = isFact(name) ? listener[name] : undefined;
-    if (hear !== undefined) visit(name, hear);
-  }
-}
 
 function isFact(name: string): name is keyof Facts {
   return NAMES.has(name);

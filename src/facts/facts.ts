@@ -17,7 +17,7 @@ import type {
 /** Five values at most. */
 export type Fact<Values extends readonly unknown[] = readonly []> = (...values: Values) => void;
 
-export const ignored = (): void => {};
+const ignored = (): void => {};
 
 /** Calling a function tells that fact to its listeners. Initially there are none. */
 export class Facts {

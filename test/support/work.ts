@@ -15,7 +15,7 @@ const counts = {
 };
 type Work = typeof counts;
 type Call = (...values: readonly unknown[]) => unknown;
-type Listener = { readonly owner: string; readonly hear: Call };
+type Audience = { readonly fact: string; readonly listeners: readonly (Call | undefined)[] };
 
 const observer: Observer = {
   stepped: (_node, _event, effects) => {
@@ -69,17 +69,11 @@ function counting(name: keyof Work): (original: Call) => Call {
 
 /** Counts each fact that has listeners, and each call of a listener. */
 function countingFacts(connect: Call): Call {
-  const known = new WeakSet<Listener>();
-  const counted = (listener: Listener): Listener => {
-    if (known.has(listener)) return listener;
-    const wrapped = { ...listener, hear: counting('listener calls')(listener.hear) };
-    known.add(wrapped);
-    return wrapped;
-  };
-  return function connectCounted(this: unknown, name, listeners) {
-    connect.call(this, name, (listeners as readonly Listener[]).map(counted));
+  return function connectCounted(this: unknown, audience) {
+    const { fact, listeners } = audience as Audience;
+    connect.call(this, { ...audience as Audience, listeners: listeners.map((hear) => hear && counting('listener calls')(hear)) });
     const facts = Reflect.get(this as object, 'facts') as Record<string, Call>;
-    const tell = facts[String(name)];
-    if (tell !== undefined) facts[String(name)] = counting('facts')(tell);
+    const tell = facts[fact];
+    if (tell !== undefined) facts[fact] = counting('facts')(tell);
   };
 }

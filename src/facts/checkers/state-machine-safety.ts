@@ -25,7 +25,7 @@ export function stateMachineSafety({ ghosts, report }: CheckContext): Checker {
     class: 'outcome',
 
     onApply(node, index, commandHash, stateHash) {
-      const waiting = early.get(index);
+      const waiting = early.size === 0 ? undefined : early.get(index);
       if (waiting !== undefined) {
         early.delete(index);
         judgeState(waiting.node, waiting.snapshot, 'takeSnapshot');

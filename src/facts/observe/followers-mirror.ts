@@ -8,6 +8,8 @@ import type { Facts } from '../facts.ts';
 import type { ConfigurationView, NodeView } from '../views.ts';
 
 interface Followed {
+  /** Its place in the leader's list. */
+  readonly place: number;
   matchIndex: number;
   nextIndex: number;
   /** By the leader's clock. A new leader counts all followers as heard, and so does a leader with a new follower. */
@@ -44,13 +46,14 @@ export class FollowersMirror {
     this.progress = progress;
     const before = this.followed;
     this.followed = [];
-    for (const { id, nextIndex } of progress) {
-      this.followed[id] = before[id] ?? { matchIndex: 0, nextIndex, heardUs: nowUs };
+    for (const [place, { id, nextIndex }] of progress.entries()) {
+      const known = before[id] ?? { matchIndex: 0, nextIndex, heardUs: nowUs };
+      this.followed[id] = { place, matchIndex: known.matchIndex, nextIndex: known.nextIndex, heardUs: known.heardUs };
     }
   }
 
   compareAll(): void {
-    for (const each of this.progress) this.compare(each);
+    for (const { id } of this.progress) this.compare(present(this.followed[id], 'each follower of the progress is known'));
   }
 
   /** Follows a step of the leader in which the followers may have become others. */
@@ -68,7 +71,7 @@ export class FollowersMirror {
     const followed = this.followed[from];
     if (followed === undefined) return;
     if (term === this.node.currentTerm) followed.heardUs = nowUs;
-    for (const each of this.progress) if (each.id === from) this.compare(each);
+    this.compare(followed);
   }
 
   /** When the leader last heard from a majority of its voters, itself included. */
@@ -84,8 +87,8 @@ export class FollowersMirror {
     return latestFirst[Math.floor(voters.length / 2)] ?? nowUs;
   }
 
-  private compare({ id, matchIndex, nextIndex }: FollowerProgress): void {
-    const followed = present(this.followed[id], 'each follower of the progress is known');
+  private compare(followed: Followed): void {
+    const { id, matchIndex, nextIndex } = present(this.progress[followed.place], 'a list of followers does not change');
     const previous = followed.matchIndex;
     if (matchIndex === previous && nextIndex === followed.nextIndex) return;
     followed.matchIndex = matchIndex;

@@ -5,6 +5,7 @@
  * Lengths count all records since the node started, including those that the disk has dropped after a checkpoint.
  */
 import { at, unreachable } from '../../base/assert.ts';
+import { isPlain } from '../../base/equal.ts';
 import { int } from '../../base/ints.ts';
 import type { Damaged, NodeId } from '../../protocol.ts';
 import type { CheckpointView, EntryId, RecordView } from '../contract.ts';
@@ -113,15 +114,15 @@ export class JournalMirror implements JournalView {
   /** The node has started with these records. They are on disk, and all others are lost. */
   recover(recovered: readonly unknown[]): void {
     const isFirst = this.length === 0;
-    let kept = 0;
-    for (const record of recovered) if (!isDamaged(record)) kept++;
+    const readable = recovered.filter((record) => !isDamaged(record));
+    const kept = readable.length;
     const [first] = recovered;
     const start = this.checkpoints.find(({ record }) => record === first);
     this.durable(start === undefined ? kept : start.position - 1 + kept);
     const before = this.log;
     this.clear();
     this.isReadingBack = !isFirst;
-    for (const record of recovered) if (!isDamaged(record)) this.fold(record);
+    for (const record of readable) this.fold(record);
     this.isReadingBack = false;
     if (isFirst) this.durable(kept);
     this.durableLength = kept;
@@ -277,5 +278,5 @@ export class JournalMirror implements JournalView {
 }
 
 export function isDamaged(record: unknown): record is Damaged {
-  return typeof record === 'object' && record !== null && 'type' in record && record.type === 'damaged';
+  return isPlain(record) && record['type'] === 'damaged';
 }

@@ -3,6 +3,7 @@
  * Tells what a step, a snapshot or a crash has changed.
  */
 import { at } from '../../base/assert.ts';
+import { isPlain } from '../../base/equal.ts';
 import type { Configuration, LogEntry, NodeLog } from '../contract.ts';
 import type { Facts } from '../facts.ts';
 import type { ConfigurationView, NodeView, SnapshotView } from '../views.ts';
@@ -151,5 +152,5 @@ export function placed({ voters, oldVoters, learners }: Configuration, index: nu
 }
 
 function isConfiguration(command: unknown): command is Configuration {
-  return typeof command === 'object' && command !== null && 'type' in command && command.type === 'configuration';
+  return isPlain(command) && command['type'] === 'configuration';
 }

@@ -62,18 +62,18 @@ export class Mirrors {
   }
 
   of(id: NodeId): Mirror {
-    return this.mirrors[id] ??= this.create(id);
+    return this.mirrors[id] ?? this.add(id);
   }
 
   all(): readonly NodeMirror[] {
     return this.mirrors.flatMap((mirror) => (mirror === undefined ? [] : mirror.node));
   }
 
-  private create(id: NodeId): Mirror {
+  private add(id: NodeId): Mirror {
     const { contract, facts, prefixHashOf, initial } = this;
     const read = (record: unknown): RecordView => contract.record?.(record) ?? NOTHING;
     const journal = new JournalMirror(id, read, facts, prefixHashOf);
-    return { node: new NodeMirror(id, initial, journal, facts, prefixHashOf, contract), journal };
+    return this.mirrors[id] = { node: new NodeMirror(id, initial, journal, facts, prefixHashOf, contract), journal };
   }
 }
 

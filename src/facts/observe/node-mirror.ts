@@ -4,7 +4,9 @@
  */
 import { assert } from '../../base/assert.ts';
 import type { Micros, NodeEvent, NodeId } from '../../protocol.ts';
-import type { EntryId, LogEntry, Meaning, NodeContract, NodeState, ReadIndex, SnapshotState } from '../contract.ts';
+import type {
+  EntryId, FollowerProgress, LogEntry, Meaning, NodeContract, NodeState, ReadIndex, SnapshotState,
+} from '../contract.ts';
 import type { Facts } from '../facts.ts';
 import type { ConfigurationView, JournalView, NodeView, Role, SnapshotView } from '../views.ts';
 import { isSameConfiguration } from '../quorum.ts';
@@ -13,6 +15,7 @@ import { LogMirror, placed } from './log-mirror.ts';
 import type { PrefixHashOf, PrefixLog } from './prefix-log.ts';
 
 const NO_VOTES: readonly NodeId[] = [];
+const NO_FOLLOWERS: readonly FollowerProgress[] = [];
 const NO_READS: readonly ReadIndex[] = [];
 const ROLES: readonly Role[] = ['follower', 'candidate', 'leader'];
 
@@ -29,6 +32,7 @@ export class NodeMirror implements NodeView {
   snapshot: SnapshotView | null = null;
   isWaiting = false;
   replaced: ConfigurationView | null = null;
+  readonly log: PrefixLog;
   readonly journal: JournalView;
   /** The node itself, which changes in each step; null before its first start. */
   private state: NodeState | null = null;
@@ -61,11 +65,8 @@ export class NodeMirror implements NodeView {
     this.journal = journal;
     this.facts = facts;
     this.mirrored = new LogMirror(this, initial, facts, prefixHashOf);
+    this.log = this.mirrored.log;
     this.followers = new FollowersMirror(this, facts);
-  }
-
-  get log(): PrefixLog {
-    return this.mirrored.log;
   }
 
   get configuration(): ConfigurationView {
@@ -168,10 +169,11 @@ export class NodeMirror implements NodeView {
     if (isChanged || isNewSnapshot) facts.onStep(this);
   }
 
-  private followProgress({ progress = [] }: NodeState, event: NodeEvent, heard: Meaning | null): void {
+  private followProgress({ progress = NO_FOLLOWERS }: NodeState, event: NodeEvent, heard: Meaning | null): void {
     const { followers } = this;
     followers.step(progress, event.nowUs);
-    if (event.type === 'message' && heard?.type === 'acknowledgement') followers.hear(event.from, heard.term, event.nowUs);
+    if (heard === null || event.type !== 'message') return;
+    if (heard.type === 'acknowledgement') followers.hear(event.from, heard.term, event.nowUs);
   }
 
   private tellConfiguration(previous: ConfigurationView, state: NodeState): void {
@@ -214,7 +216,7 @@ export class NodeMirror implements NodeView {
   }
 
   private tellRole(
-    { votesGranted = NO_VOTES, progress = [] }: NodeState, nowUs: Micros,
+    { votesGranted = NO_VOTES, progress = NO_FOLLOWERS }: NodeState, nowUs: Micros,
     previous: Pick<NodeView, 'currentTerm' | 'votedFor' | 'role' | 'leader'>,
   ): void {
     const { facts, followers, currentTerm, votedFor, role, leader } = this;

@@ -5,12 +5,13 @@
 import { hashWords } from '../../base/digest.ts';
 import type { Observer } from '../../kernel/observer.ts';
 import type { FaultAction } from '../../kernel/plan.ts';
-import type { Effect, NodeEvent, NodeId } from '../../protocol.ts';
+import type { NodeId } from '../../protocol.ts';
 import type { Meaning, NodeContract } from '../contract.ts';
 import type { Facts } from '../facts.ts';
 import { isDamaged } from './journal-mirror.ts';
 import { type Mirror, Mirrors } from './mirrors.ts';
 import { observeClients } from './observe-clients.ts';
+import { observeSteps } from './observe-steps.ts';
 import { hashOf, hashValue, type PrefixHashOf } from './prefix-log.ts';
 import { Requests } from './requests.ts';
 
@@ -23,7 +24,8 @@ export function observe(contract: NodeContract, { facts, prefixHashOf, ...answer
   const mirrors = new Mirrors(contract, facts, prefixHashOf);
   const requests = new Requests(contract);
   const { phase, fault, linkChanged, paused, undelivered, duplicated } = observeWorld(facts);
-  const { booted, refused, crashed, retired, stepped, applied } = observeNodes(contract, facts, mirrors, requests);
+  const { booted, refused, crashed, retired, applied } = observeNodes(facts, mirrors, requests);
+  const stepped = observeSteps(contract, facts, mirrors, requests);
   const { persisted, durable, sent } = observeDisks(contract, facts, mirrors);
   const { invoked, attempted, replied, doubted, returned } = observeClients(contract, facts, requests, mirrors);
   const { settled = yes, mayProbe = yes, members = () => mirrors.all().map(({ id }) => id) } = answers;
@@ -69,19 +71,17 @@ function observeWorld(
 
 /** Cut links and crashes have facts of their own. Heals and requests cause no trouble. */
 function isTrouble({ type }: FaultAction): boolean {
-  return !['partition', 'cut', 'isolate', 'heal', 'request'].includes(type);
+  return !NO_TROUBLE.includes(type);
 }
 
-/** The number of steps after which the views of the nodes are checked. */
-const CHECKED_STEPS = 100;
+const NO_TROUBLE = ['partition', 'cut', 'isolate', 'heal', 'request'];
 
 function observeNodes(
-  contract: NodeContract, facts: Facts, mirrors: Mirrors, requests: Requests,
-): Part<'booted' | 'refused' | 'crashed' | 'retired' | 'stepped' | 'applied'> {
+  facts: Facts, mirrors: Mirrors, requests: Requests,
+): Part<'booted' | 'refused' | 'crashed' | 'retired' | 'applied'> {
   /** The last command that was applied at an index, and whether it took effect. Nodes agree, so most tell nothing new. */
   const commands: unknown[] = [];
   const effective: boolean[] = [];
-  let steps = 0;
 
   return {
     booted(id, state, recovered) {
@@ -102,27 +102,6 @@ function observeNodes(
       node.up = false;
       facts.onRetired(node);
     },
-    stepped(id, event, effects, state) {
-      const { node } = mirrors.of(id);
-      if (steps < CHECKED_STEPS) {
-        steps++;
-        mirrors.checkView(id, state);
-      }
-      let heard: Meaning | null = null;
-      if (event.type === 'message') {
-        facts.onReceived(event.from, id);
-        heard = contract.message?.(event.message) ?? null;
-        if (heard?.type === 'chunk') facts.onChunk(node, heard.snapshot.index, heard.offset, node.piecesOf(heard.snapshot));
-      } else if (event.type === 'request') {
-        facts.onAsked(node, requests.arrive(event.request, event.command), isAnswered(event, effects), event.request);
-      }
-      node.step(event, heard);
-      for (const { request, index } of node.readIndexes) {
-        const attempt = requests.answer(request);
-        if (attempt !== undefined) facts.onReadIndex(node, request, index, attempt.asked);
-      }
-      if (heard?.type === 'voteRequest' && effects.length === 0) facts.onVoteRequestIgnored(node);
-    },
     applied(id, index, command, stateHash, tookEffect) {
       const { node } = mirrors.of(id);
       const entry = node.entryAt(index);
@@ -137,17 +116,12 @@ function observeNodes(
   };
 }
 
-function isAnswered({ request }: NodeEvent & { readonly type: 'request' }, effects: readonly Effect[]): boolean {
-  for (const effect of effects) if (effect.type === 'reply' && effect.request === request) return true;
-  return false;
-}
-
 function observeDisks(
   contract: NodeContract, facts: Facts, mirrors: Mirrors,
 ): Part<'persisted' | 'durable' | 'sent'> {
-  const made = ({ node, journal }: Mirror, to: NodeId, promise: Meaning | null): void => {
-    if (promise?.type === 'vote') facts.onGrantMade(node, promise.term, to, journal);
-    else if (promise?.type === 'acknowledgement' && promise.matchIndex !== null) {
+  const made = ({ node, journal }: Mirror, to: NodeId, promise: Meaning): void => {
+    if (promise.type === 'vote') facts.onGrantMade(node, promise.term, to, journal);
+    else if (promise.type === 'acknowledgement' && promise.matchIndex !== null) {
       facts.onAckMade(node, promise.term, promise.matchIndex, journal);
     }
   };
@@ -157,7 +131,9 @@ function observeDisks(
       const mirror = mirrors.of(id);
       if (delta.length > 0 && contract.record !== undefined) mirror.journal.write(delta, length);
       for (const effect of then) {
-        if (effect.type === 'send') made(mirror, effect.to, contract.message?.(effect.message) ?? null);
+        if (effect.type !== 'send') continue;
+        const meaning = contract.message?.(effect.message) ?? null;
+        if (meaning !== null) made(mirror, effect.to, meaning);
       }
     },
     durable(id, length) {
@@ -169,13 +145,13 @@ function observeDisks(
       const mirror = mirrors.of(from);
       const { node, journal } = mirror;
       if (!hung) made(mirror, to, meaning);
-      if (meaning.type === 'vote') facts.onGrantLeft(node, meaning.term, to, journal, madeAt);
-      else if (meaning.type === 'preVoteRefusal') facts.onPreVoteRefused(node);
-      else if (meaning.type === 'takeOver') facts.onTakeOverAsked(node, to);
-      else if (meaning.type === 'chunk') facts.onChunkSent(node, to, meaning.snapshot.index, meaning.offset);
-      else if (meaning.type === 'acknowledgement' && meaning.matchIndex !== null) {
-        facts.onAckLeft(node, meaning.term, meaning.matchIndex, journal, madeAt);
-      }
+      const { type } = meaning;
+      if (type === 'acknowledgement') {
+        if (meaning.matchIndex !== null) facts.onAckLeft(node, meaning.term, meaning.matchIndex, journal, madeAt);
+      } else if (type === 'vote') facts.onGrantLeft(node, meaning.term, to, journal, madeAt);
+      else if (type === 'preVoteRefusal') facts.onPreVoteRefused(node);
+      else if (type === 'takeOver') facts.onTakeOverAsked(node, to);
+      else if (type === 'chunk') facts.onChunkSent(node, to, meaning.snapshot.index, meaning.offset);
     },
   };
 }

@@ -13,22 +13,20 @@ export type PrefixHashOf = (index: number, term: number) => number | undefined;
 
 export class PrefixLog implements LogView {
   base: number;
+  lastIndex: number;
   /** From `base` on. */
   private terms: number[];
   private hashes: number[];
 
   constructor(base = 0, term = 0, prefixHash = 0) {
     this.base = base;
+    this.lastIndex = base;
     this.terms = [term];
     this.hashes = [prefixHash];
   }
 
   get firstIndex(): number {
     return this.base + 1;
-  }
-
-  get lastIndex(): number {
-    return this.base + this.terms.length - 1;
   }
 
   termAt(index: number): number {
@@ -47,12 +45,14 @@ export class PrefixLog implements LogView {
   append(entry: LogEntry): void {
     this.hashes.push(hashWords(int(this.hashes, this.hashes.length - 1), hashOf(entry)));
     this.terms.push(entry.term);
+    this.lastIndex++;
   }
 
   truncateFrom(index: number): void {
     if (index > this.lastIndex) return;
     this.terms.length = index - this.base;
     this.hashes.length = index - this.base;
+    this.lastIndex = index - 1;
   }
 
   /** Removes the entries up to `index`, which the log must have. */
@@ -65,6 +65,7 @@ export class PrefixLog implements LogView {
   /** Removes all entries. The log continues after `index`. */
   reset(index: number, term: number, prefixHash: number): void {
     this.base = index;
+    this.lastIndex = index;
     this.terms = [term];
     this.hashes = [prefixHash];
   }
