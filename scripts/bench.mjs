@@ -10,6 +10,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { bundleBenchmark } from './bundle.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const tsc = join(dirname(createRequire(import.meta.url).resolve('typescript-native/package.json')), 'bin', 'tsc');
@@ -23,6 +24,7 @@ const reference = { libraries: '528c2de' };
 const { against, names } = request();
 run(process.execPath, [tsc, '-p', 'tsconfig.bench.json']);
 if (against === undefined) {
+  if (names.includes('throughput')) await bundleBenchmark('throughput');
   for (const name of names) run(process.execPath, [...options, join('dist-bench', 'bench', `${name}.js`)]);
 } else {
   run(process.execPath, [join('scripts', 'build.mjs')]);
