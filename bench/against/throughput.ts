@@ -4,20 +4,20 @@
  * process. New processes are started several times, because the compiler of V8 does not produce equally fast code each
  * time. The arguments are the folders of the compiled versions, the older one first.
  */
-import { type Job, MeasuredVersion, median } from '../support/measured-version.ts';
-
-type Plans = (Job & { readonly type: 'run' })['plans'];
+import { MeasuredVersion, median, type Plans } from '../support/measured-version.ts';
 
 const PROCESSES = 5;
-const ROUNDS = 10;
-const SEEDS = 50;
+const ROUNDS = 41;
+const SEEDS = 15;
 
 const [older = '', newer = ''] = process.argv.slice(2);
 const ratios: { readonly [plans in Plans]: number[] } = { older: [], own: [] };
 for (let attempt = 1; attempt <= PROCESSES; attempt++) {
   const versions = [new MeasuredVersion(older, older), new MeasuredVersion(newer, older)] as const;
-  for (const version of versions) await version.warmUp();
-  for (const plans of ['older', 'own'] as const) ratios[plans].push(await compare(versions, plans));
+  for (const plans of ['older', 'own'] as const) {
+    await Promise.all(versions.map((version) => version.warmUp(plans)));
+    ratios[plans].push(await compare(versions, plans));
+  }
   for (const version of versions) version.stop();
 }
 print(`events per second, new/old, median of ${PROCESSES}:`);

@@ -12,7 +12,9 @@ export type Job =
   /** Runs seeds until one shows the damage of this mutant. */
   | { readonly type: 'search'; readonly mutant: string; readonly from: number; readonly seeds: number }
   /** Runs seeds of the default profile, with the plans of this version or of the older one. */
-  | { readonly type: 'run'; readonly from: number; readonly seeds: number; readonly plans: 'own' | 'older' };
+  | { readonly type: 'run'; readonly from: number; readonly seeds: number; readonly plans: Plans };
+
+export type Plans = 'own' | 'older';
 
 export interface Measured {
   readonly mutants?: readonly string[];
@@ -22,8 +24,12 @@ export interface Measured {
   readonly isFound: boolean;
 }
 
-/** How many seeds a process runs before it is measured, so that its code is compiled. */
-const WARM_UP_SEEDS = 400;
+/**
+ * How many events a process runs before it is measured, so that its code is compiled. After a third of them, V8's compiler still
+ * takes a fifth of the processor time.
+ */
+const WARM_UP_EVENTS = 6_000_000;
+const WARM_UP_STEP = 50;
 
 export class MeasuredVersion {
   private readonly child: ChildProcess;
@@ -35,8 +41,10 @@ export class MeasuredVersion {
     this.child.once('exit', (code) => { if (code !== 0) process.exit(1); });
   }
 
-  async warmUp(): Promise<void> {
-    await this.do({ type: 'run', from: 1_000_000, seeds: WARM_UP_SEEDS, plans: 'own' });
+  async warmUp(plans: Plans = 'own'): Promise<void> {
+    for (let events = 0, from = 1_000_000; events < WARM_UP_EVENTS; from += WARM_UP_STEP) {
+      events += (await this.do({ type: 'run', from, seeds: WARM_UP_STEP, plans })).events;
+    }
   }
 
   async do(job: Job): Promise<Measured> {

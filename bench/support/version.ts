@@ -66,10 +66,10 @@ function stopwatch(): () => number {
   };
 }
 
-/** The first versions have the files of `run/` in `fuzz/`. */
+/** Runs are made through the entry of the package, as users make them. The first versions have the files of `run/` in `fuzz/`. */
 async function load(from: string): Promise<Version> {
   const runs = existsSync(join(from, 'run', 'run.js')) ? 'run' : 'fuzz';
-  const files = [join(runs, 'swarm.js'), join(runs, 'run.js'), join('systems', 'raft', 'system.js')];
+  const files = [join(runs, 'swarm.js'), 'index.js'];
   const modules = await Promise.all(files.map((file) => import(pathToFileURL(join(from, file)).href) as Promise<object>));
   return Object.assign({}, ...modules) as Version;
 }
