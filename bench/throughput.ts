@@ -16,6 +16,7 @@ import { countCase, withoutCheckers } from './support/run-bare.ts';
 const WARM_UP_SEEDS = 150;
 const SEEDS = 400;
 const ROUNDS = 5;
+const ETCD_ROUNDS = 15;
 const PAIRS = 1_000;
 const IDLE_SECONDS = 2_000;
 const LOADED_SECONDS = 200;
@@ -44,26 +45,29 @@ async function chaos(): Promise<void> {
 }
 
 function calm(): void {
-  const etcd = etcdRate();
+  const [idle, loaded] = [calmCase(IDLE_SECONDS, 0), calmCase(LOADED_SECONDS, 100)];
+  const { messages } = countCase(loaded);
+  const hasEtcd = etcdRate() !== null;
   for (const checkers of [true, false]) {
-    const secondsOf = (testCase: Case): number => {
-      const go = checkers ? () => run(testCase, raftSystem) : withoutCheckers(testCase);
-      return median(() => {
-        const start = performance.now();
-        go();
-        return (performance.now() - start) / 1000;
-      });
-    };
-    const idleSeconds = secondsOf(calmCase(IDLE_SECONDS, 0));
-    const loadedSeconds = secondsOf(calmCase(LOADED_SECONDS, 100));
-    const { messages } = countCase(calmCase(LOADED_SECONDS, 100));
+    const runner = (testCase: Case) => (checkers ? () => run(testCase, raftSystem) : withoutCheckers(testCase));
+    const [runIdle, runLoaded] = [runner(idle), runner(loaded)];
+    const idleSeconds = median(() => secondsOf(runIdle));
+    const loadedSeconds = median(() => secondsOf(runLoaded));
     print(`a calm cluster of five, checkers ${checkers ? 'on' : 'off'}`);
     print(`  idle: ${whole(IDLE_SECONDS / idleSeconds)} virtual seconds a second`);
-    const rate = messages / loadedSeconds;
-    print(`  at 100 requests a second: ${whole(rate)} messages delivered a second, `
+    print(`  at 100 requests a second: ${whole(messages / loadedSeconds)} messages delivered a second, `
       + `${whole(LOADED_SECONDS / loadedSeconds)} virtual seconds a second`);
-    if (etcd !== null) print(`  ${(rate / etcd).toFixed(2)} times as many as a bare loop around etcd/raft in Go (${whole(etcd)})`);
+    if (!hasEtcd) continue;
+    // The machine changes its speed, so the two run alternately.
+    const ratio = median(() => messages / secondsOf(runLoaded) / (etcdRate() ?? NaN), ETCD_ROUNDS);
+    print(`  ${ratio.toFixed(2)} times as many as a bare loop around etcd/raft in Go, median of ${ETCD_ROUNDS} pairs`);
   }
+}
+
+function secondsOf(go: () => unknown): number {
+  const start = performance.now();
+  go();
+  return (performance.now() - start) / 1000;
 }
 
 /** The messages per second of etcd/raft in a bare loop. Null if Go is not installed, or its packages can't be loaded. */
@@ -115,9 +119,9 @@ function seeds(count: number): readonly number[] {
   return Array.from({ length: count }, (_, i) => i + 1);
 }
 
-function median(measureOnce: () => number): number {
-  const sorted = Array.from({ length: ROUNDS }, measureOnce).sort((a, b) => a - b);
-  return sorted[ROUNDS >> 1] ?? 0;
+function median(measureOnce: () => number, rounds = ROUNDS): number {
+  const sorted = Array.from({ length: rounds }, measureOnce).sort((a, b) => a - b);
+  return sorted[rounds >> 1] ?? 0;
 }
 
 function mean(values: readonly number[]): number {

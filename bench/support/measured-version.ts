@@ -5,6 +5,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
+import type { Answers } from './answers.ts';
 
 export type Job =
   /** Lists the mutants of Raft. */
@@ -12,12 +13,17 @@ export type Job =
   /** Runs seeds until one shows the damage of this mutant. */
   | { readonly type: 'search'; readonly mutant: string; readonly from: number; readonly seeds: number }
   /** Runs seeds of the default profile, with the plans of this version or of the older one. */
-  | { readonly type: 'run'; readonly from: number; readonly seeds: number; readonly plans: Plans };
+  | { readonly type: 'run'; readonly from: number; readonly seeds: number; readonly plans: Plans }
+  /** Runs seeds of the default profile with five nodes, and records the answers of the checkers. */
+  | { readonly type: 'checked'; readonly from: number; readonly seeds: number }
+  /** Runs these seeds again without checkers. */
+  | { readonly type: 'bare'; readonly from: number; readonly answers: readonly Answers[] };
 
 export type Plans = 'own' | 'older';
 
 export interface Measured {
   readonly mutants?: readonly string[];
+  readonly answers?: readonly Answers[];
   readonly events: number;
   /** The processor time of the job. */
   readonly seconds: number;
@@ -28,7 +34,7 @@ export interface Measured {
  * How many events a process runs before it is measured, so that its code is compiled. After a third of them, V8's compiler still
  * takes a fifth of the processor time.
  */
-const WARM_UP_EVENTS = 6_000_000;
+export const WARM_UP_EVENTS = 6_000_000;
 const WARM_UP_STEP = 50;
 
 export class MeasuredVersion {

@@ -6,11 +6,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { present } from '../../src/base/assert.ts';
+import { at, present } from '../../src/base/assert.ts';
 import type { Case } from '../../src/run/case-type.ts';
 import type { run } from '../../src/run/run.ts';
 import type { drawCase } from '../../src/run/swarm.ts';
 import type { raftSystem } from '../../src/systems/raft/system.ts';
+import type { System } from '../../src/systems/system.ts';
+import { recording, repeating } from './answers.ts';
 import type { Job, Measured } from './measured-version.ts';
 
 interface Version {
@@ -30,6 +32,11 @@ function resultOf(job: Job): Measured {
     case 'mutants': return { mutants: version.raftSystem.mutants.map(({ id }) => id), events: 0, seconds: 0, isFound: false };
     case 'search': return search(job);
     case 'run': return runAll(job);
+    case 'checked': {
+      const answers = Array.from({ length: job.seeds }, () => ({ decisions: [], members: [] }));
+      return { ...runFive(job.from, answers.map((each) => recording(version.raftSystem, each))), answers };
+    }
+    case 'bare': return runFive(job.from, job.answers.map((each) => repeating(version.raftSystem, each)));
   }
 }
 
@@ -50,6 +57,15 @@ function runAll({ from, seeds, plans }: Job & { readonly type: 'run' }): Measure
   const cases = Array.from({ length: seeds }, (_, i) => draw(plans === 'own' ? version : other, from + i));
   const secondsSince = stopwatch();
   const events = cases.reduce((sum, testCase) => sum + version.run(testCase, version.raftSystem).events, 0);
+  return { events, seconds: secondsSince(), isFound: false };
+}
+
+/** Runs one seed with five nodes on each of these systems. */
+function runFive(from: number, systems: readonly System[]): Measured {
+  const { drawCase, raftSystem, run } = version;
+  const cases = systems.map((_, i) => drawCase(raftSystem, at(raftSystem.profiles, 0), from + i, 'outcome', { nodes: 5 }));
+  const secondsSince = stopwatch();
+  const events = cases.reduce((sum, testCase, i) => sum + run(testCase, at(systems, i)).events, 0);
   return { events, seconds: secondsSince(), isFound: false };
 }
 
