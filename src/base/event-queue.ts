@@ -68,6 +68,8 @@ export class EventQueue<Task> {
     const { first } = this;
     if (first === undefined) return undefined;
     this.first = first.later;
+    // Otherwise, one item that has become old would keep all later ones alive until the next full garbage collection.
+    first.later = undefined;
     if (this.far.size > 0) this.takeFromHeap();
     return first;
   }

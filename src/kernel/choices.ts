@@ -29,7 +29,7 @@ export interface Choices {
 export interface Chooser {
   /**
    * `ordinal` counts from 1 among the decisions of one name, or is 0 if choices are not `named`. `kind` is
-   * the type of the message or the name of the timer, if the decision is about one.
+   * the name of the timer that the decision is about, or the type of the message if choices are `named`.
    */
   decide<Input, Value extends Json>(
     decision: Decision<Input, Value> | CombinedDecision<Input, Value>,

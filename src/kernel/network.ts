@@ -6,7 +6,7 @@
  *
  * The network does not know the time. It passes arrival times to the event queue, which calls `arrive`.
  */
-import { assert } from '../base/assert.ts';
+import { AssertionError } from '../base/assert.ts';
 import type { Micros, NodeId, Protocol } from '../protocol.ts';
 import type { Chooser, Choices } from './choices.ts';
 import { messageFate } from './decisions/message-fate.ts';
@@ -124,7 +124,7 @@ export class Network {
   send(from: NodeId, to: NodeId, message: Message, nowUs: Micros, cause: number): void {
     const link = this.link(from, to);
     const { named, settings } = this;
-    const kind = message.type;
+    const kind = named ? message.type : '';
     const ordinal = named ? link.nextOrdinal(kind) : 0;
     const { lost, fragile, delayUs, duplicated, duplicateDelayUs } = link.choices.decide(messageFate, ordinal, settings, kind);
     const envelope = envelopeOf(link, message, ordinal === 0 ? '' : `${from}>${to}/${kind}/${ordinal}`, fragile, cause);
@@ -227,7 +227,7 @@ export class Network {
 
   link(from: NodeId, to: NodeId): Link {
     const link = this.links[from]?.[to];
-    assert(link !== undefined, 'no such link', from, to);
+    if (link === undefined) throw new AssertionError('no such link', [from, to]);
     return link;
   }
 

@@ -29,7 +29,7 @@ export class Rotation {
 
   /** The node to ask. */
   get node(): NodeId {
-    if (this.retired.has(at(this.nodes, this.asked))) this.next();
+    if (this.retired.size > 0 && this.retired.has(at(this.nodes, this.asked))) this.next();
     return at(this.nodes, this.asked);
   }
 

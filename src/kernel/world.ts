@@ -2,7 +2,7 @@
  * The state of a run: the queue, virtual time, the digest, the observers, the network, the clients, and each
  * node's process with its disk, clock and timers. Effects and faults change it.
  */
-import { assert } from '../base/assert.ts';
+import { assert, AssertionError } from '../base/assert.ts';
 import { Digest, digestJson, hashText } from '../base/digest.ts';
 import { EventQueue } from '../base/event-queue.ts';
 import type { Micros, NodeId, Protocol, RequestId } from '../protocol.ts';
@@ -137,7 +137,7 @@ export class World implements Moment, NetworkHost, ClientHost {
 
   process(id: NodeId): NodeProcess {
     const process = this.byId[id];
-    assert(process !== undefined, 'no such node', id);
+    if (process === undefined) throw new AssertionError('no such node', [id]);
     return process;
   }
 

@@ -27,7 +27,7 @@ function talk(times: readonly number[], { network = {}, faults = [], seed, asked
 /** Lists the messages whose fates are decided. */
 function listing(inner: Choices, asked: string[]): Choices {
   return {
-    named: false,
+    named: true,
     isStill: false,
     of(subject) {
       const chooser = inner.of(subject);

@@ -3,6 +3,7 @@
  * dispatcher so that the ghosts are as in a run. Logs are written as terms from index 1; `[term, content]` is an entry
  * with other contents than the plain one of that term.
  */
+import { present } from '../../src/base/assert.ts';
 import { hashText, hashWords } from '../../src/base/digest.ts';
 import type { CheckContext, Checker, Violation } from '../../src/facts/checker.ts';
 import { Checks } from '../../src/facts/checks.ts';
@@ -78,6 +79,7 @@ const THREE = [1, 2, 3];
 
 export class History {
   readonly checks: Checks;
+  private readonly nodes = new Map<number, FakeNode>();
   readonly violations: readonly Violation[];
   nowUs = 0;
   event = 0;
@@ -94,6 +96,11 @@ export class History {
     return this.violations.map(({ signature }) => signature.slice(signature.indexOf('/') + 1));
   }
 
+  /** A message from `from` reaches a node. */
+  receive(from: number, to: number): void {
+    this.checks.facts.onReceived(from, present(this.nodes.get(to), 'a node that has come up'));
+  }
+
   /** A node comes up with this log, all of it durable. */
   node(id: number, log: readonly Item[] = [], voters: readonly number[] = THREE): FakeNode {
     const node: FakeNode = {
@@ -101,6 +108,7 @@ export class History {
       role: 'follower', leader: null, commitIndex: 0, lastApplied: 0, log: new FakeLog([]), snapshot: null,
       journal: journal({}), probed: 0, installing: 0, isWaiting: false, replaced: null,
     };
+    this.nodes.set(id, node);
     if (!this.hasBegun) this.checks.facts.onCluster(node.configuration);
     this.hasBegun = true;
     for (const item of log) {

@@ -17,6 +17,12 @@ import type { Micros, NodeId } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
 import type { NodeView } from '../views.ts';
 
+/** When a node became leader, and by receiver: when its last message has arrived since then. */
+interface Lead {
+  readonly sinceUs: Micros;
+  readonly arrivedUs: (Micros | undefined)[];
+}
+
 /** If this many leaders step down within one span, it is no coincidence. */
 const RESTLESS = 16;
 /** With more voters, there are too many possible majorities to try. */
@@ -36,10 +42,8 @@ export function livenessUnderPartitions(
   let span = 0;
   /** By node: the last span in which it received a message. A script can hold back all messages. */
   const heardIn: (number | undefined)[] = [];
-  /** The time of the last message, by receiver and sender. */
-  const arrivedUs: (Micros | undefined)[][] = [];
-  /** The time since which a node has been leader; undefined if it is not a leader. */
-  const leadsSinceUs: (Micros | undefined)[] = [];
+  /** By node; undefined if it is not a leader. */
+  const leads: (Lead | undefined)[] = [];
   let sinceUs = 0;
   /** The event in which the span began, or the one that caused the trouble before it. */
   let sinceEvent = 0;
@@ -81,21 +85,19 @@ export function livenessUnderPartitions(
       if (kind === 'transfer') beginNow();
     },
 
-    onReceived(from, to) {
-      const arrived = arrivedUs[to] ??= [];
-      if (cut.size === 0) {
-        arrived[from] = moment.nowUs;
-        return;
+    onReceived(from, { id }) {
+      const lead = leads[from];
+      if (lead !== undefined) {
+        // The followers of a new leader have waited for its messages only since its election.
+        if (cut.size > 0 && moment.nowUs - (lead.arrivedUs[id] ?? lead.sinceUs) > lateUs) beginNow();
+        lead.arrivedUs[id] = moment.nowUs;
       }
-      const awaitedSinceUs = leadsSinceUs[from];
-      // The followers of a new leader have waited for its messages only since its election.
-      if (awaitedSinceUs !== undefined && moment.nowUs - Math.max(awaitedSinceUs, arrived[from] ?? 0) > lateUs) beginNow();
-      arrived[from] = moment.nowUs;
-      heardIn[to] = span;
+      if (cut.size === 0) return;
+      heardIn[id] = span;
       look();
     },
     onRole(node, { from }) {
-      leadsSinceUs[node.id] = node.role === 'leader' ? moment.nowUs : undefined;
+      leads[node.id] = node.role === 'leader' ? { sinceUs: moment.nowUs, arrivedUs: [] } : undefined;
       if (node.role === 'leader') lastLeader = node;
       if (node.role === 'candidate' && returnsWithinUs < spanUs && hasRival(node)) splitVoteUs = moment.nowUs;
       if (from !== 'leader') return;
@@ -112,7 +114,11 @@ export function livenessUnderPartitions(
 
   function look(): void {
     const waitUs = moment.nowUs - Math.max(sinceUs, leadLostUs);
-    if (waitUs < returnsWithinUs || ghosts.leaders.some(reachesMajority)) return;
+    if (waitUs >= returnsWithinUs) judge(waitUs);
+  }
+
+  function judge(waitUs: Micros): void {
+    if (ghosts.leaders.some(reachesMajority)) return;
     if (waitUs < spanUs && !couldReturn()) return;
     const [idle] = ghosts.leaders;
     if (idle === undefined) tell('no-leader', 'elected no leader');
@@ -129,8 +135,9 @@ export function livenessUnderPartitions(
    */
   function reachesMajority({ id }: NodeView): boolean {
     const voters = ghosts.configuration?.voters ?? [];
-    const reached = voters.filter((voter) => voter === id || (!cut.has(link(id, voter)) && !cut.has(link(voter, id))));
-    return reached.length * 2 > voters.length;
+    let reached = 0;
+    for (const voter of voters) if (voter === id || (!cut.has(link(id, voter)) && !cut.has(link(voter, id)))) reached++;
+    return reached * 2 > voters.length;
   }
 
   function tell(clause: string, what: string, node?: NodeView): void {

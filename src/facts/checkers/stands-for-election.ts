@@ -47,8 +47,8 @@ export function standsForElection({ moment, ghosts, report }: CheckContext, limi
       heard(id);
       activeUs[id] = Math.max(activeUs[id] ?? 0, untilUs);
     },
-    onReceived(from, to) {
-      if (nodes[to]?.leader === from) heard(to);
+    onReceived(from, { id, leader }) {
+      if (leader !== null && leader === from) heard(id);
     },
     onDiskAwaited: acts,
     onLeaderNamed: acts,

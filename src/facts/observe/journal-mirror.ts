@@ -26,6 +26,8 @@ interface Written {
   readonly index: number;
   readonly term: number;
   readonly prefixHash: number;
+  /** The next change that is not durable yet. */
+  next: Written | null;
 }
 
 export class JournalMirror implements JournalView {
@@ -33,6 +35,7 @@ export class JournalMirror implements JournalView {
   durableLength = 0;
   pendingCut = Infinity;
   log = new PrefixLog();
+  term = 0;
   private readonly id: NodeId;
   private readonly facts: Facts;
   private readonly prefixHashOf: PrefixHashOf;
@@ -40,9 +43,9 @@ export class JournalMirror implements JournalView {
   private positions: number[] = [0];
   /** All changes of term or vote, the oldest first. */
   private votes: Vote[] = [];
-  /** Changes by records that are not durable yet, even if a later record has replaced them. The first `told` of them are. */
-  private pending: Written[] = [];
-  private told = 0;
+  /** The first and the last change by a record that is not durable yet, even if a later record has replaced it. */
+  private firstPending: Written | null = null;
+  private lastPending: Written | null = null;
   /** The records that are being read were durable before, so that they bring nothing new. */
   private isReadingBack = false;
   /**
@@ -63,10 +66,6 @@ export class JournalMirror implements JournalView {
 
   positionOf(index: number): number {
     return int(this.positions, index - this.log.firstIndex + 1);
-  }
-
-  get term(): number {
-    return this.votes.at(-1)?.term ?? 0;
   }
 
   /** Up to this index, the log is durable. */
@@ -98,17 +97,13 @@ export class JournalMirror implements JournalView {
 
   durable(length: number): void {
     this.durableLength = length;
-    const { pending } = this;
-    while (this.told < pending.length && at(pending, this.told).position <= length) {
-      const written = at(pending, this.told++);
+    for (let written = this.firstPending; written !== null && written.position <= length; written = this.firstPending) {
+      this.firstPending = written.next;
+      written.next = null;
       // The listeners of a cut must not regard it as one that is still pending.
       if (written.type === 'cut') this.pendingCut = this.lowestCut();
       this.tell(written);
     }
-    if (this.told === 0 || this.told < pending.length) return;
-    this.pending = [];
-    this.told = 0;
-    this.pendingCut = Infinity;
   }
 
   /** The node has started with these records. They are on disk, and all others are lost. */
@@ -132,9 +127,8 @@ export class JournalMirror implements JournalView {
 
   private lowestCut(): number {
     let lowest = Infinity;
-    for (let i = this.told; i < this.pending.length; i++) {
-      const { type, index } = at(this.pending, i);
-      if (type === 'cut' && index < lowest) lowest = index;
+    for (let written = this.firstPending; written !== null; written = written.next) {
+      if (written.type === 'cut' && written.index < lowest) lowest = written.index;
     }
     return lowest;
   }
@@ -144,13 +138,13 @@ export class JournalMirror implements JournalView {
     this.log = new PrefixLog();
     this.positions = [0];
     this.votes = [];
+    this.term = 0;
     this.checkpoints = [];
     this.forget();
   }
 
   private forget(): void {
-    this.pending = [];
-    this.told = 0;
+    this.firstPending = null;
     this.pendingCut = Infinity;
   }
 
@@ -206,6 +200,7 @@ export class JournalMirror implements JournalView {
   private hardState({ term, votedFor }: Pick<CheckpointView, 'term' | 'votedFor'>, position: number): void {
     const last = this.votes.at(-1);
     if (last?.term !== term || last.votedFor !== votedFor) this.votes.push({ term, votedFor, position });
+    this.term = term;
   }
 
   /** An entry replaces those at its index and later. An entry that would leave a gap can't be read, and is ignored. */
@@ -267,13 +262,19 @@ export class JournalMirror implements JournalView {
     const { log } = this;
     if (this.isReadingBack) return;
     const prefixHash = log.prefixHashAt(index);
-    this.pending.push({ type, position, index, term: log.termAt(index), prefixHash });
+    this.addPending({ type, position, index, term: log.termAt(index), prefixHash, next: null });
   }
 
   private noteCut(index: number, position: number): void {
     if (index > this.log.lastIndex || this.isReadingBack) return;
-    this.pending.push({ type: 'cut', position, index, term: 0, prefixHash: 0 });
+    this.addPending({ type: 'cut', position, index, term: 0, prefixHash: 0, next: null });
     this.pendingCut = Math.min(this.pendingCut, index);
+  }
+
+  private addPending(written: Written): void {
+    if (this.firstPending === null || this.lastPending === null) this.firstPending = written;
+    else this.lastPending.next = written;
+    this.lastPending = written;
   }
 }
 

@@ -2,7 +2,7 @@
  * Remembers one node as it was after its last step, compares it with what it is after the next one, and tells the differences
  * as facts. This is the only place that works out what a step has changed.
  */
-import { assert } from '../../base/assert.ts';
+import { assert, AssertionError } from '../../base/assert.ts';
 import type { Micros, NodeEvent, NodeId } from '../../protocol.ts';
 import type {
   EntryId, FollowerProgress, LogEntry, Meaning, NodeContract, NodeState, ReadIndex, SnapshotState,
@@ -115,7 +115,7 @@ export class NodeMirror implements NodeView {
   /** Follows a step. `heard` is the meaning of the message that the node received in it. */
   step(event: NodeEvent, heard: Meaning | null): void {
     const { state } = this;
-    assert(state !== null, 'only a node that has started takes steps', this.id);
+    if (state === null) throw new AssertionError('only a node that has started takes steps', [this.id]);
     if (this.isWaiting !== (state.isWaiting ?? false)) this.followDisk();
     if (this.isChanged(state)) this.tellStep(state, event, heard);
     else if (state.role === 'leader') this.followProgress(state, event, heard);

@@ -14,15 +14,13 @@ export type PrefixHashOf = (index: number, term: number) => number | undefined;
 export class PrefixLog implements LogView {
   base: number;
   lastIndex: number;
-  /** From `base` on. */
-  private terms: number[];
-  private hashes: number[];
+  /** The term and the prefix hash of each entry in turn, from `base` on. */
+  private values: number[];
 
   constructor(base = 0, term = 0, prefixHash = 0) {
     this.base = base;
     this.lastIndex = base;
-    this.terms = [term];
-    this.hashes = [prefixHash];
+    this.values = [term, prefixHash];
   }
 
   get firstIndex(): number {
@@ -30,11 +28,11 @@ export class PrefixLog implements LogView {
   }
 
   termAt(index: number): number {
-    return int(this.terms, index - this.base);
+    return int(this.values, 2 * (index - this.base));
   }
 
   prefixHashAt(index: number): number {
-    return int(this.hashes, index - this.base);
+    return int(this.values, 2 * (index - this.base) + 1);
   }
 
   /** Whether it has an entry of `term` at `index`, or was compacted up to that entry. */
@@ -43,22 +41,19 @@ export class PrefixLog implements LogView {
   }
 
   append(entry: LogEntry): void {
-    this.hashes.push(hashWords(int(this.hashes, this.hashes.length - 1), hashOf(entry)));
-    this.terms.push(entry.term);
+    this.values.push(entry.term, hashWords(this.prefixHashAt(this.lastIndex), hashOf(entry)));
     this.lastIndex++;
   }
 
   truncateFrom(index: number): void {
     if (index > this.lastIndex) return;
-    this.terms.length = index - this.base;
-    this.hashes.length = index - this.base;
+    this.values.length = 2 * (index - this.base);
     this.lastIndex = index - 1;
   }
 
   /** Removes the entries up to `index`, which the log must have. */
   compactTo(index: number): void {
-    this.terms = this.terms.slice(index - this.base);
-    this.hashes = this.hashes.slice(index - this.base);
+    this.values = this.values.slice(2 * (index - this.base));
     this.base = index;
   }
 
@@ -66,8 +61,7 @@ export class PrefixLog implements LogView {
   reset(index: number, term: number, prefixHash: number): void {
     this.base = index;
     this.lastIndex = index;
-    this.terms = [term];
-    this.hashes = [prefixHash];
+    this.values = [term, prefixHash];
   }
 }
 

@@ -57,20 +57,21 @@ export function isExplained(
 /** The effects in the order of the log. Reads that are not in the log come after the entry from which they read. */
 function stepsOf(operations: readonly (OrderedOperation | null)[], effects: readonly Effect[]): readonly Step[] | null {
   const left = operations.map((operation) => operation?.moreEffects ?? 0);
-  const inLog = new Set<number>();
+  const isInLog = operations.map(() => false);
   const steps: Step[] = [];
   for (const { position, operation: number } of effects) {
     const operation = at(operations, number);
     if (operation === null) return null;
     const isAnswered = operation.position === position && operation.answeredAt < Infinity;
-    if (isAnswered) inLog.add(number);
+    if (isAnswered) isInLog[number] = true;
     else if (operation.call.type === 'read') continue;
     else if (at(left, number) === 0) return null;
     else left[number] = at(left, number) - 1;
     steps.push({ position, operation: number, isAnswered });
   }
-  for (const [number, operation] of operations.entries()) {
-    if (operation === null || operation.answeredAt === Infinity || inLog.has(number)) continue;
+  for (let number = 0; number < operations.length; number++) {
+    const operation = at(operations, number);
+    if (operation === null || operation.answeredAt === Infinity || isInLog[number] === true) continue;
     if (operation.call.type !== 'read') return null;
     steps.push({ position: operation.position + READ_LATER, operation: number, isAnswered: true });
   }

@@ -20,16 +20,9 @@ export function closeLinks(
 /** Every link between two groups, and every link from or to a node in no group. */
 export function linksBetween(world: World, groups: readonly (readonly NodeId[])[]): readonly Link[] {
   const { nodes } = world.plan;
-  const groupOf = (node: NodeId): number => groups.findIndex((group) => group.includes(node));
-  const links: Link[] = [];
-  for (const from of nodes) {
-    const group = groupOf(from);
-    for (const to of nodes) {
-      if (from === to) continue;
-      if (group < 0 || group !== groupOf(to)) links.push(world.network.link(from, to));
-    }
-  }
-  return links;
+  const groupOf: number[] = [];
+  for (const node of nodes) groupOf[node] = groups.findIndex((group) => group.includes(node));
+  return world.network.all.filter(({ from, to }) => groupOf[from] === -1 || groupOf[from] !== groupOf[to]);
 }
 
 /** Empty if both are the same node, because nodes have no link to themselves. */

@@ -16,7 +16,7 @@ function parted(): { history: History; nodes: readonly FakeNode[] } {
 }
 
 function hear(history: History): void {
-  for (const id of [1, 2, 3]) history.checks.facts.onReceived(id % 3 + 1, id);
+  for (const id of [1, 2, 3]) history.receive(id % 3 + 1, id);
 }
 
 test('a connected majority that elects nobody for long is found', () => {
@@ -54,7 +54,7 @@ test.each<[string, (history: History, nodes: readonly FakeNode[]) => void]>([
   const { history, nodes } = parted();
   harm(history, nodes);
   history.nowUs = SPAN_US;
-  history.checks.facts.onReceived(1, 2);
+  history.receive(1, 2);
   expect(history.violations).toEqual([]);
 });
 
@@ -117,7 +117,7 @@ test('what a leader whose messages come late loses does not count', () => {
   for (let term = 1; term <= 30; term++) {
     history.lead(node, term, [1, 2]);
     history.nowUs += LATE_US + 1;
-    history.checks.facts.onReceived(1, 2);
+    history.receive(1, 2);
     history.role(node, 'follower');
   }
   expect(history.violations).toEqual([]);

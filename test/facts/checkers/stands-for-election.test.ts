@@ -16,7 +16,7 @@ function cluster(): { readonly history: History; readonly nodes: readonly FakeNo
 
 /** Every 400 us, these nodes get a message of the leader. */
 function hears(history: History, receivers: readonly number[], untilUs = 4000): void {
-  for (; history.nowUs < untilUs; history.nowUs += 400) for (const node of receivers) history.checks.facts.onReceived(1, node);
+  for (; history.nowUs < untilUs; history.nowUs += 400) for (const node of receivers) history.receive(1, node);
 }
 
 test('a majority that hears from no leader of its term and does nothing is found', () => {

@@ -16,6 +16,8 @@ export class Log {
   /** The last compacted index and the term of its entry. 0 if nothing was compacted. */
   baseIndex: LogIndex = 0;
   baseTerm: Term = 0;
+  /** 0 if the log is empty and nothing was compacted. */
+  lastIndex: LogIndex = 0;
 
   /**
    * The lowest index whose entry was appended, removed or replaced in the current step, or `unchanged`. It
@@ -26,11 +28,6 @@ export class Log {
   /** The first index at which the log can contain an entry. */
   get firstIndex(): LogIndex {
     return this.baseIndex + 1;
-  }
-
-  /** 0 if the log is empty and nothing was compacted. */
-  get lastIndex(): LogIndex {
-    return this.baseIndex + this.entries.length;
   }
 
   get lastTerm(): Term {
@@ -61,7 +58,8 @@ export class Log {
 
   /** Adds `entry` at lastIndex + 1. */
   append(entry: Entry): void {
-    const index = this.baseIndex + this.entries.push(entry);
+    this.entries.push(entry);
+    const index = ++this.lastIndex;
     if (index < this.lowestChange) this.lowestChange = index;
   }
 
@@ -70,6 +68,7 @@ export class Log {
     assert(index > this.baseIndex, 'what was compacted is never truncated', index, this.baseIndex);
     assert(index <= this.lastIndex, 'only what is there is truncated', index, this.lastIndex);
     this.entries.length = index - this.baseIndex - 1;
+    this.lastIndex = index - 1;
     if (index < this.lowestChange) this.lowestChange = index;
   }
 
@@ -87,6 +86,7 @@ export class Log {
       this.entries = [];
     }
     this.baseIndex = index;
+    this.lastIndex = index + this.entries.length;
     this.baseTerm = term;
   }
 
@@ -94,6 +94,7 @@ export class Log {
   reset(index: LogIndex, term: Term, entries: readonly Entry[]): void {
     this.entries = entries.slice();
     this.baseIndex = index;
+    this.lastIndex = index + entries.length;
     this.baseTerm = term;
     this.lowestChange = 1;
   }

@@ -27,8 +27,8 @@ export const protectionRules = {
    * not know of its removal. Requests that the leader itself has caused are not ignored. diss. §4.2.3.
    */
   ignoresVoteRequest(state: State, message: Message): boolean {
-    if (message.type !== 'requestVote' || message.transfer) return false;
-    return state.settings.checkQuorum && protectionRules.hearsLeader(state);
+    if (!state.settings.checkQuorum || message.type !== 'requestVote') return false;
+    return !message.transfer && protectionRules.hearsLeader(state);
   },
 
   /**
