@@ -10,6 +10,7 @@ import type { Moment } from '../kernel/observer.ts';
 import type { NodeId } from '../protocol.ts';
 import { BySession } from './by-session.ts';
 import type { Facts } from './facts.ts';
+import { NodeBits } from './node-bits.ts';
 import type { Asked, ConfigurationView, LogView, NodeView } from './views.ts';
 
 /** A log prefix that some node has had. It is identified by its last entry. */
@@ -18,8 +19,8 @@ interface Prefix {
   readonly hash: number;
   /** The event in which it first appeared. */
   readonly event: number;
-  /** The nodes that have ever had it on disk. */
-  readonly holders: NodeId[];
+  /** The nodes that have ever had it on disk, as a set of `NodeBits`. */
+  holders: number;
   /** Another prefix that ends at the same index. */
   next: Prefix | undefined;
 }
@@ -52,8 +53,6 @@ interface Placed {
   readonly prefixHash: number;
 }
 
-const NOBODY: readonly NodeId[] = [];
-
 export class Ghosts {
   /**
    * All prefixes that any log has had, by the index of their last entry. Those of the same index form a
@@ -77,7 +76,8 @@ export class Ghosts {
   /** The committed configurations, in ascending order. The first is the initial one. */
   private readonly committedOnes: ConfigurationView[] = [];
   /** The highest index of a snapshot that each node has ever had on disk. */
-  private readonly snapshotOf = new Map<NodeId, number>();
+  private readonly snapshotOf: (number | undefined)[] = [];
+  private readonly bits = new NodeBits();
   /** The log index at which each command of a session first took effect. */
   private readonly effects = new BySession<number>();
   private readonly moment: Moment;
@@ -100,15 +100,18 @@ export class Ghosts {
 
   /** The nodes that have ever had the prefix with this hash on disk. It ends at `index`. */
   holders(index: number, prefixHash: number): readonly NodeId[] {
-    let prefix = this.prefixes[index];
-    while (prefix !== undefined && prefix.hash !== prefixHash) prefix = prefix.next;
-    return prefix === undefined ? NOBODY : prefix.holders;
+    return this.bits.nodesIn(this.holderBits(index, prefixHash));
+  }
+
+  /** Whether `node` is one of these `holders`. */
+  isHolder(node: NodeId, index: number, prefixHash: number): boolean {
+    return (this.holderBits(index, prefixHash) & this.bits.of(node)) !== 0;
   }
 
   /** Whether `node` has ever had this prefix on disk, as log entries or as a snapshot. */
   hasHeld(node: NodeId, index: number, prefixHash: number): boolean {
-    if (this.holders(index, prefixHash).includes(node)) return true;
-    return (this.snapshotOf.get(node) ?? -1) >= index && this.commits[index]?.prefixHash === prefixHash;
+    if (this.isHolder(node, index, prefixHash)) return true;
+    return (this.snapshotOf[node] ?? -1) >= index && this.commits[index]?.prefixHash === prefixHash;
   }
 
   /** The number of `nodes` for which `hasHeld` is true. */
@@ -229,11 +232,10 @@ export class Ghosts {
       if (tookEffect && asked.session > 0 && this.effectOf(asked) === undefined) this.effects.set(asked, index);
     },
     onDurableEntry: (id, index, term, prefixHash) => {
-      const { holders } = this.prefix(index, term, prefixHash);
-      if (!holders.includes(id)) holders.push(id);
+      this.prefix(index, term, prefixHash).holders |= this.bits.of(id);
     },
     onDurableSnapshot: (id, index) => {
-      this.snapshotOf.set(id, Math.max(index, this.snapshotOf.get(id) ?? 0));
+      this.snapshotOf[id] = Math.max(index, this.snapshotOf[id] ?? 0);
     },
     onGrantLeft: ({ id }, term, candidate) => this.noteVote(id, term, candidate),
   };
@@ -328,6 +330,12 @@ export class Ghosts {
     if (previous !== undefined) this.facts.onConfigurationCommitted(configuration, previous);
   }
 
+  private holderBits(index: number, prefixHash: number): number {
+    let prefix = this.prefixes[index];
+    while (prefix !== undefined && prefix.hash !== prefixHash) prefix = prefix.next;
+    return prefix === undefined ? 0 : prefix.holders;
+  }
+
   private firstPrefix(index: number, term: number): Prefix | undefined {
     let prefix = this.prefixes[index];
     while (prefix !== undefined && prefix.term !== term) prefix = prefix.next;
@@ -340,7 +348,7 @@ export class Ghosts {
       if (prefix.hash === hash && prefix.term === term) return prefix;
       last = prefix;
     }
-    const added: Prefix = { term, hash, event, holders: [], next: undefined };
+    const added: Prefix = { term, hash, event, holders: 0, next: undefined };
     if (last === undefined) this.prefixes[index] = added;
     else last.next = added;
     return added;

@@ -33,9 +33,12 @@ export interface Watch {
 /** The triggers that wait for one type of effect. */
 type Watches = { [side in Side]: readonly Watch[] };
 
+/** Null if no trigger waits for effects of this type. */
+type Waiting = { [effect in Effect['type']]: Watches | null };
+
 export class Triggers {
-  /** By type of effect; null if no trigger waits for effects of this type. */
-  private waiting = noWatches();
+  /** Null if the plan has no triggers, and after the heal. */
+  private waiting: Waiting | null = null;
 
   constructor(faults: readonly Fault[], points: { readonly [name: string]: Point }) {
     for (const fault of faults) {
@@ -49,6 +52,7 @@ export class Triggers {
   /** Null if no trigger waits for effects of this type. `waiting[effect]` would take several times as long. */
   waitingFor(effect: Effect['type']): Watches | null {
     const { waiting } = this;
+    if (waiting === null) return null;
     switch (effect) {
       case 'send': return waiting.send;
       case 'persist': return waiting.persist;
@@ -72,7 +76,7 @@ export class Triggers {
   }
 
   disarm(): void {
-    this.waiting = noWatches();
+    this.waiting = null;
   }
 
   private fire(watch: Watch): readonly Fault[] {
@@ -87,7 +91,8 @@ export class Triggers {
   private retire(done: Watch): void {
     const watches = this.watchesOf(done.point);
     watches[done.side] = watches[done.side].filter((watch) => watch !== done);
-    if (watches.before.length + watches.after.length + watches.durable.length === 0) this.waiting[done.point.effect] = null;
+    const isLast = watches.before.length + watches.after.length + watches.durable.length === 0;
+    if (isLast && this.waiting !== null) this.waiting[done.point.effect] = null;
   }
 
   private arm(fault: Fault, { point: name, side, node, nth }: When, point: Point): void {
@@ -102,15 +107,12 @@ export class Triggers {
   }
 
   private watchesOf({ effect }: Point): Watches {
+    this.waiting ??= { send: null, persist: null, resume: null, setTimer: null, cancelTimer: null, apply: null, reply: null };
     return this.waiting[effect] ??= { before: [], after: [], durable: [] };
   }
 }
 
 const NONE: readonly Fault[] = [];
-
-function noWatches(): { [effect in Effect['type']]: Watches | null } {
-  return { send: null, persist: null, resume: null, setTimer: null, cancelTimer: null, apply: null, reply: null };
-}
 
 function lowest(waiting: Watch['waiting']): number {
   let next = Infinity;

@@ -25,14 +25,13 @@ export const replicationGoals = goalGroup([
     onCommit({ id, role, commitIndex, log, currentTerm }, previous) {
       if (role !== 'leader') return;
       if (log.termAt(previous + 1) < currentTerm) reached('older-term-entry-committed-indirectly');
-      const holders = ghosts.holders(commitIndex, log.prefixHashAt(commitIndex));
-      if (!holders.includes(id)) reached('committed-before-the-leaders-own-disk-had-it');
+      if (!ghosts.isHolder(id, commitIndex, log.prefixHashAt(commitIndex))) reached('committed-before-the-leaders-own-disk-had-it');
     },
     onProgress({ id, log, currentTerm }, follower, _previous, matchIndex, nextIndex) {
       const { firstIndex, lastIndex } = log;
       // A new leader does not know the follower's log yet, and its `nextIndex` is lower than necessary.
       if (matchIndex === 0 && nextIndex >= firstIndex && nextIndex <= lastIndex
-        && ghosts.holders(nextIndex, log.prefixHashAt(nextIndex)).includes(follower)) {
+        && ghosts.isHolder(follower, nextIndex, log.prefixHashAt(nextIndex))) {
         reached('next-index-below-what-a-follower-has');
       }
       if (lastIndex - matchIndex >= LONG_WAY) {

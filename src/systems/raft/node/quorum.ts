@@ -27,10 +27,15 @@ export function isQuorum(rules: Rules, { voterSets }: Adopted, nodes: readonly N
 export function quorumReached(
   rules: Rules, state: RaftState, own: number, reached: (follower: Progress) => number, above: number,
 ): number {
+  let ahead = own > above ? 1 : 0;
+  for (const follower of state.progress) if (reached(follower) > above) ahead++;
   let lowest = Infinity;
   for (const voters of state.adopted.voterSets) {
+    const quorum = rules.quorum(voters.length);
+    // Most replies come before a quorum is complete.
+    if (ahead < quorum) return 0;
     const byVoter = voters.map((voter) => (voter === state.id ? own : reachedBy(state, voter, reached)));
-    const agreed = rules.agreedIndex(byVoter, rules.quorum(voters.length), above);
+    const agreed = rules.agreedIndex(byVoter, quorum, above);
     if (agreed < lowest) lowest = agreed;
   }
   return lowest;
