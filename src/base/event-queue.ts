@@ -27,6 +27,7 @@ export class EventQueue<Task> {
   /** The start of the list. No item of the heap is earlier. */
   private first: Item<Task> | undefined = undefined;
   private readonly far = new Heap<Item<Task>>(isEarlier);
+  private count = 0;
   private sequence = 0;
   /**
    * The lowest sequence number that `pushAhead` has used. These numbers are negative, so that such items come
@@ -34,11 +35,8 @@ export class EventQueue<Task> {
    */
   private sequenceAhead = 0;
 
-  /** Takes time in proportion to the result. */
   get length(): number {
-    let length = this.far.size;
-    for (let item = this.first; item !== undefined; item = item.later) length++;
-    return length;
+    return this.count;
   }
 
   /** The time of the next item, or Infinity if the queue is empty. */
@@ -67,6 +65,7 @@ export class EventQueue<Task> {
   pop(): Queued<Task> | undefined {
     const { first } = this;
     if (first === undefined) return undefined;
+    this.count--;
     this.first = first.later;
     // Otherwise, one item that has become old would keep all later ones alive until the next full garbage collection.
     first.later = undefined;
@@ -75,6 +74,7 @@ export class EventQueue<Task> {
   }
 
   private insert(item: Item<Task>): void {
+    this.count++;
     let before = this.first;
     if (before === undefined || isEarlier(item, before)) {
       item.later = before;

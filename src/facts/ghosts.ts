@@ -105,7 +105,7 @@ export class Ghosts {
 
   /** Whether `node` is one of these `holders`. */
   isHolder(node: NodeId, index: number, prefixHash: number): boolean {
-    return (this.holderBits(index, prefixHash) & this.bits.of(node)) !== 0;
+    return this.bits.has(this.holderBits(index, prefixHash), node);
   }
 
   /** Whether `node` has ever had this prefix on disk, as log entries or as a snapshot. */
@@ -232,7 +232,8 @@ export class Ghosts {
       if (tookEffect && asked.session > 0 && this.effectOf(asked) === undefined) this.effects.set(asked, index);
     },
     onDurableEntry: (id, index, term, prefixHash) => {
-      this.prefix(index, term, prefixHash).holders |= this.bits.of(id);
+      const prefix = this.prefix(index, term, prefixHash);
+      prefix.holders = this.bits.with(prefix.holders, id);
     },
     onDurableSnapshot: (id, index) => {
       this.snapshotOf[id] = Math.max(index, this.snapshotOf[id] ?? 0);

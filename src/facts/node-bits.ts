@@ -1,9 +1,10 @@
-/** Represents sets of nodes as integers, with one bit for each node. A run has a set for each log entry. */
+/**
+ * Represents sets of nodes as integers, with one bit for each node of the plan. A run has such a set for each log
+ * entry, so lists would take much memory.
+ */
 import { assert } from '../base/assert.ts';
+import { MAX_NODES } from '../kernel/faults/fields.ts';
 import type { NodeId } from '../protocol.ts';
-
-/** A plan has no more nodes than this. */
-const BITS = 31;
 
 export class NodeBits {
   /** In the order of their bits. */
@@ -11,17 +12,22 @@ export class NodeBits {
   /** By node. */
   private readonly bits: (number | undefined)[] = [];
 
-  /** The set that contains only this node. */
-  of(node: NodeId): number {
-    return this.bits[node] ?? this.add(node);
+  /** Returns `set` together with `node`, which must be a node of the plan. The empty set is 0. */
+  with(set: number, node: NodeId): number {
+    return set | (this.bits[node] ?? this.add(node));
+  }
+
+  /** `node` can be any ID, because a configuration may name nodes that do not exist. */
+  has(set: number, node: NodeId): boolean {
+    return (set & (this.bits[node] ?? 0)) !== 0;
   }
 
   nodesIn(set: number): readonly NodeId[] {
-    return this.nodes.filter((node) => (set & this.of(node)) !== 0);
+    return this.nodes.filter((node) => this.has(set, node));
   }
 
   private add(node: NodeId): number {
-    assert(this.nodes.length < BITS, 'a cluster has too many nodes', node);
+    assert(this.nodes.length < MAX_NODES, 'a cluster has too many nodes', node);
     return this.bits[node] = 1 << (this.nodes.push(node) - 1);
   }
 }

@@ -71,10 +71,8 @@ function observeWorld(
 
 /** Cut links and crashes have facts of their own. Heals and requests cause no trouble. */
 function isTrouble({ type }: FaultAction): boolean {
-  return !NO_TROUBLE.includes(type);
+  return !['partition', 'cut', 'isolate', 'heal', 'request'].includes(type);
 }
-
-const NO_TROUBLE = ['partition', 'cut', 'isolate', 'heal', 'request'];
 
 function observeNodes(
   facts: Facts, mirrors: Mirrors, requests: Requests,
@@ -146,9 +144,8 @@ function observeDisks(
       const { node, journal } = mirror;
       if (!hung) made(mirror, to, meaning);
       const { type } = meaning;
-      if (type === 'acknowledgement') {
-        if (meaning.matchIndex !== null) facts.onAckLeft(node, meaning.term, meaning.matchIndex, journal, madeAt);
-      } else if (type === 'vote') facts.onGrantLeft(node, meaning.term, to, journal, madeAt);
+      if (type === 'acknowledgement' && meaning.matchIndex !== null) facts.onAckLeft(node, meaning.term, meaning.matchIndex, journal, madeAt);
+      else if (type === 'vote') facts.onGrantLeft(node, meaning.term, to, journal, madeAt);
       else if (type === 'preVoteRefusal') facts.onPreVoteRefused(node);
       else if (type === 'takeOver') facts.onTakeOverAsked(node, to);
       else if (type === 'chunk') facts.onChunkSent(node, to, meaning.snapshot.index, meaning.offset);
