@@ -1,0 +1,55 @@
+// The build rewrites the declarations of its bundles (scripts/constants.mjs). That must not change what the program does.
+
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import type * as Package from '../../src/index.ts';
+import { run } from '../../src/run/run.ts';
+import { drawCase } from '../../src/run/swarm.ts';
+import { raftSystem } from '../../src/systems/raft/system.ts';
+
+interface Script {
+  readonly withConstants: (files: readonly { path: string; text: string }[]) => ReadonlyMap<string, string>;
+}
+
+const imported = <Module>(path: string) => import(new URL(`../../${path}`, import.meta.url).href) as Promise<Module>;
+
+const SHARED = `
+// src/counter.ts
+var count = 0;
+var pair = 0;
+var STEP = twice(1);
+function twice(value) { return 2 * value; }
+function raise() { count += STEP; [pair] = [count]; }
+// node_modules/library/index.js
+var early = early ?? 'set';
+export { count, pair, raise, early };
+`;
+const MAIN = `#!/usr/bin/env node
+import { count, pair, raise as more, early } from './shared.mjs';
+// src/main.ts
+more();
+console.log(count, pair, early);
+`;
+
+test('only names of our own code that never change become constants', async () => {
+  const { withConstants } = await imported<Script>('scripts/constants.mjs');
+  const folder = mkdtempSync(join(tmpdir(), 'whitewater-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const main = join(folder, 'main.mjs');
+  const bundles = withConstants([{ path: join(folder, 'shared.mjs'), text: SHARED }, { path: main, text: MAIN }]);
+  for (const [path, text] of bundles) writeFileSync(path, text);
+  const constants = [...[...bundles.values()].join('\n').matchAll(/^const (\w+)/gm)].map(([, name]) => name);
+  expect(constants).toEqual(['twice', 'raise', 'STEP', 'more']);
+  expect(execFileSync(process.execPath, [main], { encoding: 'utf8', env: {} })).toBe('2 2 set\n');
+});
+
+test('the bundles and the source give the same outcome in every profile', async () => {
+  const bundled = await imported<typeof Package>('dist/index.js');
+  for (const profile of raftSystem.profiles) {
+    const testCase = drawCase(raftSystem, profile, 1, 'outcome', {});
+    expect(bundled.run(testCase, bundled.raftSystem)).toEqual(run(testCase, raftSystem));
+  }
+});
