@@ -19,9 +19,12 @@ export function recording(system: System, { decisions, members }: Answers): Syst
       const inspection = system.inspect(settings, moment);
       const { observer } = inspection;
       const original = Object.assign({}, observer);
-      observer.settled = () => noted(decisions, original.settled?.() ?? true);
-      observer.mayProbe = () => noted(decisions, original.mayProbe?.() ?? true);
-      observer.members = () => noted(members, original.members?.() ?? []);
+      // V8 expects a function that is assigned to a property to live long. It would keep the whole run alive.
+      Object.assign(observer, {
+        settled: () => noted(decisions, original.settled?.() ?? true),
+        mayProbe: () => noted(decisions, original.mayProbe?.() ?? true),
+        members: () => noted(members, original.members?.() ?? []),
+      });
       return inspection;
     },
   };
