@@ -10,11 +10,13 @@ export class Covered {
     this.system = system;
   }
 
-  /** The `Watcher` for the run. */
-  readonly watch = (moment: Moment, inspection: Inspection): Observer => {
-    this.begun = this.system.cover?.(moment, inspection);
-    return this.begun?.observer ?? {};
-  };
+  /** The `Watcher` for the run. As a field, it would keep the whole run in memory after its end (`docs/speed.md`). */
+  get watch(): (moment: Moment, inspection: Inspection) => Observer {
+    return (moment, inspection) => {
+      this.begun = this.system.cover?.(moment, inspection);
+      return this.begun?.observer ?? {};
+    };
+  }
 
   /**
    * Returns the situations as a member of the run's result, or an empty object if the system does not
