@@ -8,8 +8,9 @@ import type { Facts } from '../facts.ts';
 import type { ConfigurationView, NodeView } from '../views.ts';
 
 interface Followed {
-  /** Its place in the leader's list. */
-  readonly place: number;
+  readonly id: NodeId;
+  /** Where it was last seen in the leader's list. A leader may sort this list. */
+  place: number;
   matchIndex: number;
   nextIndex: number;
   /** By the leader's clock. A new leader counts all followers as heard, and so does a leader with a new follower. */
@@ -48,7 +49,7 @@ export class FollowersMirror {
     this.followed = [];
     for (const [place, { id, nextIndex }] of progress.entries()) {
       const known = before[id] ?? { matchIndex: 0, nextIndex, heardUs: nowUs };
-      this.followed[id] = { place, matchIndex: known.matchIndex, nextIndex: known.nextIndex, heardUs: known.heardUs };
+      this.followed[id] = { id, place, matchIndex: known.matchIndex, nextIndex: known.nextIndex, heardUs: known.heardUs };
     }
   }
 
@@ -87,8 +88,16 @@ export class FollowersMirror {
     return latestFirst[Math.floor(voters.length / 2)] ?? nowUs;
   }
 
+  private placeOf(id: NodeId): number {
+    return this.progress.findIndex((each) => each.id === id);
+  }
+
   private compare(followed: Followed): void {
-    const { id, matchIndex, nextIndex } = present(this.progress[followed.place], 'a list of followers does not change');
+    const { id } = followed;
+    if (this.progress[followed.place]?.id !== id) followed.place = this.placeOf(id);
+    const progress = this.progress[followed.place];
+    if (progress === undefined) return;
+    const { matchIndex, nextIndex } = progress;
     const previous = followed.matchIndex;
     if (matchIndex === previous && nextIndex === followed.nextIndex) return;
     followed.matchIndex = matchIndex;
