@@ -173,8 +173,8 @@ export class Facts {
   onPaused: Fact<[id: NodeId, untilUs: Micros]> = ignored;
   /** A node had waited for its disk, and handles events again. `node` shows the state before that. */
   onDiskAwaited: Fact<[node: NodeView]> = ignored;
-  /** A message from `from` reached `node`, which has not processed it yet. */
-  onReceived: Fact<[from: NodeId, node: NodeView]> = ignored;
+  /** A message from `from` reached `to`. `node` shows the receiver before it has processed the message. */
+  onReceived: Fact<[from: NodeId, to: NodeId, node: NodeView]> = ignored;
 
   /** All faults are over, and everything is healed. */
   onHeal: Fact = ignored;

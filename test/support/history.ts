@@ -98,7 +98,7 @@ export class History {
 
   /** A message from `from` reaches a node. */
   receive(from: number, to: number): void {
-    this.checks.facts.onReceived(from, present(this.nodes.get(to), 'a node that has come up'));
+    this.checks.facts.onReceived(from, to, present(this.nodes.get(to), 'a node that has come up'));
   }
 
   /** A node comes up with this log, all of it durable. */

@@ -17,9 +17,10 @@ import type { Micros, NodeId } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
 import type { NodeView } from '../views.ts';
 
-/** When a node became leader, and by receiver: when its last message has arrived since then. */
 interface Lead {
+  /** When the node became leader. */
   readonly sinceUs: Micros;
+  /** When each node last received a message of this leader. */
   readonly arrivedUs: (Micros | undefined)[];
 }
 
@@ -85,15 +86,15 @@ export function livenessUnderPartitions(
       if (kind === 'transfer') beginNow();
     },
 
-    onReceived(from, { id }) {
+    onReceived(from, to) {
       const lead = leads[from];
       if (lead !== undefined) {
         // The followers of a new leader have waited for its messages only since its election.
-        if (cut.size > 0 && moment.nowUs - (lead.arrivedUs[id] ?? lead.sinceUs) > lateUs) beginNow();
-        lead.arrivedUs[id] = moment.nowUs;
+        if (cut.size > 0 && moment.nowUs - (lead.arrivedUs[to] ?? lead.sinceUs) > lateUs) beginNow();
+        lead.arrivedUs[to] = moment.nowUs;
       }
       if (cut.size === 0) return;
-      heardIn[id] = span;
+      heardIn[to] = span;
       look();
     },
     onRole(node, { from }) {

@@ -47,8 +47,8 @@ export function standsForElection({ moment, ghosts, report }: CheckContext, limi
       heard(id);
       activeUs[id] = Math.max(activeUs[id] ?? 0, untilUs);
     },
-    onReceived(from, { id, leader }) {
-      if (leader !== null && leader === from) heard(id);
+    onReceived(from, to, { leader }) {
+      if (leader !== null && leader === from) heard(to);
     },
     onDiskAwaited: acts,
     onLeaderNamed: acts,

@@ -18,7 +18,7 @@ export function observeSteps(
   let steps = 0;
 
   function receive(node: NodeMirror, event: EventOf<'message'>, effects: readonly Effect[]): void {
-    facts.onReceived(event.from, node);
+    facts.onReceived(event.from, node.id, node);
     const heard = contract.message?.(event.message) ?? null;
     if (heard === null) {
       node.step(event, null);
