@@ -64,7 +64,7 @@ for (let attempt = 1; attempt <= PROCESSES; attempt++) {
 }
 print(`time for observing and checking, new/old, median of ${PROCESSES}: ${median(ratios).toFixed(2)}`);
 
-/** A mean, because the machine changes its speed: all rounds then weigh the same in both versions. */
+/** The machine changes its speed. The medians of two versions could come from a fast and a slow round, so this is a mean. */
 function observing(rounds: readonly Costs[]): number {
   return mean(rounds.map(({ checked, bare }) => checked - bare));
 }

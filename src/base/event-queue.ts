@@ -67,7 +67,7 @@ export class EventQueue<Task> {
     if (first === undefined) return undefined;
     this.count--;
     this.first = first.later;
-    // Otherwise, one item that has become old would keep all later ones alive until the next full garbage collection.
+    // The garbage collector may keep a finished item for a long time. With its link, it would keep all later items too.
     first.later = undefined;
     if (this.far.size > 0) this.takeFromHeap();
     return first;

@@ -6,7 +6,7 @@
 
 /**
  * Returns the same integer, in the form that V8 stores directly in a field. Some results of arithmetic are floating-point
- * numbers for V8 although they are whole. Once a field has held one, V8 allocates memory for this field in every object.
+ * numbers for V8 although they are whole. Once a field has held one, each object needs a separate allocation for this field.
  */
 export function unboxed(integer: number): number {
   return Math.trunc(integer);

@@ -13,8 +13,8 @@ const MULTIPLIER = 2_091_639;
 const UNSEEDED = -1;
 
 /**
- * A stream of random 32-bit integers. Equal names produce equal numbers on every machine. They are those of seedrandom's
- * Alea. The library seeds the generator; the stream steps it itself, with integers, which costs a third of a call to the library.
+ * A stream of random 32-bit integers. Equal names produce equal numbers on every machine. The numbers are the same as
+ * those of seedrandom's Alea. The library computes the first state, and `next` computes all later ones with integers, which is faster.
  */
 export class Stream {
   private name: string;

@@ -48,7 +48,7 @@ export class Checks {
     }
     this.gauges = gauges.map((make) => make(moment, ghosts));
     for (const gauge of this.gauges) listeners.push(['gauge', gauge.facts]);
-    // Checkers come last, because some runs have more of them. All other listeners then keep their places (`tellers.ts`).
+    // Checkers come last, because some runs have more of them. A listener is called faster if it has the same place in each run.
     const report: Report = (finding) => this.violated(finding);
     const giveUp = ({ name }: Checker, reason: string): void => this.giveUp(name, reason);
     for (const create of checkers) {

@@ -1,8 +1,8 @@
 /**
  * Creates the function that tells one fact to its listeners, one after the other.
  *
- * V8 optimises each call in the source for the functions that it has called so far. In a loop over listeners, a single call
- * would reach all listeners of all facts, and stay slow. So this file writes the loop out for each fact, with a call of its
+ * V8 optimises a call only if it always reaches the same function. In a loop over listeners, a single call would reach
+ * all listeners of all facts. So this file writes the loop out for each fact, with a call of its
  * own for each listener. Where generated code is forbidden, as in the page of a run, it uses the loop.
  */
 import type { Facts } from './facts.ts';
@@ -10,7 +10,7 @@ import type { Facts } from './facts.ts';
 /** Any function of a listener. The parameters are `never` because the facts have different ones. */
 export type Hear = (a: never, b: never, c: never, d: never, e: never) => void;
 
-/** The listeners of a fact. A listener that was removed leaves `undefined`, so that the others keep their calls. */
+/** The listeners of a fact. A listener that was removed leaves `undefined`, so that the others keep their places. */
 type Listeners = readonly (Hear | undefined)[];
 
 /** `onThrow` gets the place of a listener that has thrown. The later listeners still get the fact. */
@@ -18,11 +18,13 @@ export type MakeTeller = (listeners: Listeners, onThrow: (place: number, error: 
 
 /** By fact. All runs share them. */
 const makers = new Map<string, { readonly places: number; readonly make: MakeTeller }>();
+/** Whether generated code was refused. */
+let isForbidden = false;
 
 export function tellerMakerOf(fact: keyof Facts, places: number): MakeTeller {
   const known = makers.get(fact);
   if (known !== undefined && known.places >= places) return known.make;
-  const make = generated(fact, places);
+  const make = isForbidden ? looping : generated(fact, places);
   makers.set(fact, { places, make });
   return make;
 }
@@ -39,8 +41,9 @@ function generated(fact: keyof Facts, places: number): MakeTeller {
     // eslint-disable-next-line no-restricted-globals, @typescript-eslint/no-implied-eval, @typescript-eslint/no-unsafe-type-assertion
     return new Function('listeners', 'onThrow', source) as MakeTeller;
   } catch (error) {
-    if (error instanceof EvalError) return looping;
-    throw error;
+    if (!(error instanceof EvalError)) throw error;
+    isForbidden = true;
+    return looping;
   }
 }
 

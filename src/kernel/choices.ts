@@ -29,7 +29,8 @@ export interface Choices {
 export interface Chooser {
   /**
    * `ordinal` counts from 1 among the decisions of one name, or is 0 if choices are not `named`. `kind` is
-   * the name of the timer that the decision is about, or the type of the message if choices are `named`.
+   * the name of the timer that the decision is about, or the type of the message. The type is empty
+   * unless messages are named.
    */
   decide<Input, Value extends Json>(
     decision: Decision<Input, Value> | CombinedDecision<Input, Value>,

@@ -23,7 +23,7 @@ export class Simulator {
   private readonly world: World;
   private readonly timed: readonly TimedFault[];
   private nextTimed = 0;
-  /** The time of that fault or of the end, whichever comes first. */
+  /** The time of the next timed fault or of the end, whichever comes first. */
   private undisturbedUs: Micros = 0;
   private endUs: Micros;
   private readonly maxEvents: number;
@@ -167,19 +167,23 @@ export class Simulator {
     this.world.release();
   }
 
-  /** Handles what comes before the next queue entry: a timed fault, `untilUs` or the end. Returns whether to stop. */
+  /**
+   * Called if the next queue entry must wait. Injects the timed fault that comes before it, or else stops at `untilUs` or at
+   * the end of the run. Returns true if it stops.
+   */
   private interrupt(untilUs: Micros): boolean {
     const { world, endUs } = this;
     const dueUs = world.queue.nextTimeUs;
     const fault = this.timed[this.nextTimed];
     if (fault !== undefined && fault.at < dueUs && fault.at <= endUs) {
+      // After the heal, all remaining faults are skipped.
       if (world.healed) this.awaitFault(this.timed.length);
       else if (fault.at > untilUs) return true;
       else this.injectTimed(fault);
       return false;
     }
     if (dueUs > untilUs && untilUs < endUs) return true;
-    assert(dueUs > endUs, 'the queue is empty');
+    assert(dueUs > endUs, 'the queue is empty'); // Only if both are Infinity.
     this.finish(world.calmUs > 0);
     return true;
   }

@@ -1,7 +1,7 @@
 // The build rewrites the declarations of its bundles (scripts/constants.mjs). That must not change what the program does.
 
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -46,8 +46,10 @@ test('only names of our own code that never change become constants', async () =
   expect(execFileSync(process.execPath, [main], { encoding: 'utf8', env: {} })).toBe('2 2 set\n');
 });
 
-test('the bundles and the source give the same outcome in every profile', async () => {
+test('the rewritten bundles and the source give the same outcome in every profile', async () => {
   const bundled = await imported<typeof Package>('dist/index.js');
+  const chunks = readdirSync('dist/chunks').map((name) => readFileSync(join('dist/chunks', name), 'utf8'));
+  expect(chunks.some((text) => text.includes('const drive = function drive('))).toBe(true);
   for (const profile of raftSystem.profiles) {
     const testCase = drawCase(raftSystem, profile, 1, 'outcome', {});
     expect(bundled.run(testCase, bundled.raftSystem)).toEqual(run(testCase, raftSystem));

@@ -43,7 +43,7 @@ export class JournalMirror implements JournalView {
   private positions: number[] = [0];
   /** All changes of term or vote, the oldest first. */
   private votes: Vote[] = [];
-  /** The first and the last change by a record that is not durable yet, even if a later record has replaced it. */
+  /** The two ends of a list of all changes that are not durable yet. It includes changes that later records have undone. */
   private firstPending: Written | null = null;
   private lastPending: Written | null = null;
   /** The records that are being read were durable before, so that they bring nothing new. */

@@ -32,7 +32,7 @@ export function quorumReached(
   let lowest = Infinity;
   for (const voters of state.adopted.voterSets) {
     const quorum = rules.quorum(voters.length);
-    // Most replies come before a quorum is complete.
+    // A shortcut: after most replies, too few nodes are ahead for any quorum.
     if (ahead < quorum) return 0;
     const byVoter = voters.map((voter) => (voter === state.id ? own : reachedBy(state, voter, reached)));
     const agreed = rules.agreedIndex(byVoter, quorum, above);
