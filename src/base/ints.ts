@@ -4,14 +4,6 @@
  * own accessor, so that the engine can inline it as a plain load.
  */
 
-/**
- * Returns the same integer, in the form that V8 stores directly in a field. Some results of arithmetic are floating-point
- * numbers for V8 although they are whole. Once a field has held one, each object needs a separate allocation for this field.
- */
-export function unboxed(integer: number): number {
-  return Math.trunc(integer);
-}
-
 /** A list of 32-bit integers. */
 export type Ints = number[];
 

@@ -2,7 +2,6 @@
  * The clocks of one node. The monotonic clock drifts but never jumps. The wall clock is the monotonic clock
  * plus all jumps.
  */
-import { unboxed } from '../base/ints.ts';
 import type { Micros } from '../protocol.ts';
 
 export class NodeClock {
@@ -46,4 +45,12 @@ export class NodeClock {
   jump(byUs: number): void {
     this.jumpedUs += byUs;
   }
+}
+
+/**
+ * Returns the same integer, in the form that V8 stores directly in a field. Some results of arithmetic are floating-point
+ * numbers for V8 although they are whole. Once a field has held one, each object needs a separate allocation for this field.
+ */
+function unboxed(integer: number): number {
+  return Math.trunc(integer);
 }
