@@ -37,8 +37,7 @@ function generated(fact: keyof Facts, places: number): MakeTeller {
       ${names.map((name, place) => `try { ${name}?.(a, b, c, d, e); } catch (error) { onThrow(${place}, error); }`).join('\n')}
     };`;
   try {
-    // The source consists of the text above, numbers, and the name of a member of `Facts`.
-    // eslint-disable-next-line no-restricted-globals, @typescript-eslint/no-implied-eval, @typescript-eslint/no-unsafe-type-assertion
+    // eslint-disable-next-line no-restricted-globals, @typescript-eslint/no-implied-eval, @typescript-eslint/no-unsafe-type-assertion -- The source contains no text of a user or a case.
     return new Function('listeners', 'onThrow', source) as MakeTeller;
   } catch (error) {
     if (!(error instanceof EvalError)) throw error;

@@ -49,7 +49,7 @@ export class Triggers {
     }
   }
 
-  /** Null if no trigger waits for effects of this type. `waiting[effect]` would take several times as long. */
+  /** Null if no trigger waits for effects of this type. The `switch` avoids a slow lookup by a computed name. */
   waitingFor(effect: Effect['type']): Watches | null {
     const { waiting } = this;
     if (waiting === null) return null;
