@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { withConstants } from './constants.mjs';
+import { smallBytecode } from './small-bytecode.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const chunks = join(root, 'dist/chunks');
@@ -14,6 +15,8 @@ const entries = [
   'index', 'testing/fast-check', 'testing/vitest', 'cli/main', 'cli/program', 'cli/worker', 'cli/history-worker', 'cli/process-worker', 'foreign/keeper', 'foreign/javascript/virtual-time', 'foreign/library-server', 'systems/raft/system', 'systems/register/system',
 ];
 const included = ['chalk', 'yargs', 'zod'];
+/** These modules and their imports are the code that runs for each event. */
+const frequent = ['run/run', 'systems/raft/system'];
 
 export async function bundleProgram() {
   const { dependencies, peerDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
@@ -35,9 +38,10 @@ export async function bundleBenchmark(name) {
 }
 
 async function bundle(options) {
+  const plugin = smallBytecode(frequent.map((entry) => join(root, `src/${entry}.ts`)), join(root, 'tsconfig.base.json'));
   const { metafile, outputFiles } = await build({
     absWorkingDir: root, bundle: true, format: 'esm', platform: 'node', target: 'node20', metafile: true, write: false,
-    logLevel: 'warning', ...options,
+    logLevel: 'warning', plugins: [plugin], ...options,
   });
   for (const [path, text] of withConstants(outputFiles)) {
     mkdirSync(dirname(path), { recursive: true });
