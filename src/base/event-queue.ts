@@ -49,7 +49,23 @@ export class EventQueue<Task> {
   }
 
   push(timeUs: number, cause: number, task: Task): void {
-    this.insert({ timeUs, sequence: this.sequence++, cause, task, later: undefined });
+    const item: Item<Task> = { timeUs, sequence: this.sequence++, cause, task, later: undefined };
+    this.count++;
+    let before = this.first;
+    if (before === undefined || timeUs < before.timeUs) {
+      this.prepend(item);
+      return;
+    }
+    for (let passed = 0; passed < MOST_PASSED; passed++) {
+      const after: Item<Task> | undefined = before.later;
+      if (after === undefined || timeUs < after.timeUs) {
+        item.later = after;
+        before.later = item;
+        return;
+      }
+      before = after;
+    }
+    this.far.push(item);
   }
 
   /**
@@ -58,7 +74,10 @@ export class EventQueue<Task> {
    */
   pushAhead(timeUs: number, items: readonly { readonly cause: number; readonly task: Task }[]): void {
     for (const { cause, task } of items.toReversed()) {
-      this.insert({ timeUs, sequence: --this.sequenceAhead, cause, task, later: undefined });
+      const item: Item<Task> = { timeUs, sequence: --this.sequenceAhead, cause, task, later: undefined };
+      this.count++;
+      if (timeUs <= this.nextTimeUs) this.prepend(item);
+      else this.far.push(item);
     }
   }
 
@@ -73,24 +92,9 @@ export class EventQueue<Task> {
     return first;
   }
 
-  private insert(item: Item<Task>): void {
-    this.count++;
-    let before = this.first;
-    if (before === undefined || isEarlier(item, before)) {
-      item.later = before;
-      this.first = item;
-      return;
-    }
-    for (let passed = 0; passed < MOST_PASSED; passed++) {
-      const after: Item<Task> | undefined = before.later;
-      if (after === undefined || isEarlier(item, after)) {
-        item.later = after;
-        before.later = item;
-        return;
-      }
-      before = after;
-    }
-    this.far.push(item);
+  private prepend(item: Item<Task>): void {
+    item.later = this.first;
+    this.first = item;
   }
 
   /** Moves the first item of the heap to the start of the list, if it is the next one. */
@@ -99,8 +103,7 @@ export class EventQueue<Task> {
     const earliest = far.first;
     if (earliest === undefined || (first !== undefined && isEarlier(first, earliest))) return;
     far.removeFirst();
-    earliest.later = first;
-    this.first = earliest;
+    this.prepend(earliest);
   }
 }
 

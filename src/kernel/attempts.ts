@@ -174,7 +174,8 @@ export class Attempts {
 
 /** The operation whose current attempt is this request. */
 export function operationOf({ open }: Client, request: RequestId): Operation | undefined {
-  return open.find((operation) => operation.request === request);
+  for (const operation of open) if (operation.request === request) return operation;
+  return undefined;
 }
 
 const UNKNOWN: Answer = { type: 'unknown' };

@@ -134,7 +134,10 @@ export class Disk {
       this.releasing.push(pending);
       return undefined;
     }
-    (length === this.runningLength ? this.running : this.waiting).push(pending);
+    if (length === this.runningLength) this.running.push(pending);
+    // The first `push` to an empty list would reserve space for 17 writes.
+    else if (this.waiting.length === 0) this.waiting = [pending];
+    else this.waiting.push(pending);
     return this.next(nowUs);
   }
 

@@ -49,7 +49,7 @@ class SeededChooser implements Chooser, Streams {
   readonly stream: Stream;
   private readonly streamOf: (name: string) => Stream;
   private readonly subject: string;
-  private readonly others = new Map<string, Stream>();
+  private others: Map<string, Stream> | null = null;
 
   constructor(streamOf: (name: string) => Stream, subject: string) {
     this.stream = streamOf(subject);
@@ -64,6 +64,7 @@ class SeededChooser implements Chooser, Streams {
   }
 
   apart(name: string): Stream {
+    this.others ??= new Map();
     let stream = this.others.get(name);
     if (stream === undefined) this.others.set(name, stream = this.streamOf(`${this.subject}/${name}`));
     return stream;
