@@ -30,6 +30,8 @@ export class Checks {
   private readonly moment: Moment;
   private readonly onViolation: ((violation: Violation) => void) | undefined;
   private readonly checkers = new Map<string, Checker>();
+  /** The checkers that the end of a run waits for. */
+  private waiting: Checker[] = [];
   private readonly gauges: readonly Gauge[];
   private readonly stream: FactStream;
 
@@ -54,6 +56,7 @@ export class Checks {
     for (const create of checkers) {
       const checker = create({ moment, ghosts, report, giveUp });
       this.checkers.set(checker.name, checker);
+      if (checker.settled !== undefined || checker.mayProbe !== undefined) this.waiting.push(checker);
       listeners.push([checker.name, checker]);
     }
     this.stream = new FactStream(facts, listeners, (owner, error) => {
@@ -63,7 +66,9 @@ export class Checks {
 
   /** How often this run has reached each goal. Those that it has not reached are missing. */
   get reached(): ReadonlyMap<string, number> {
-    return new Map([...this.counts].map(([goal, { times }]) => [goal, times]));
+    const reached = new Map<string, number>();
+    this.counts.forEach(({ times }, goal) => reached.set(goal, times));
+    return reached;
   }
 
   /** Tells all later facts to `listener` too. */
@@ -82,14 +87,12 @@ export class Checks {
 
   /** Whether no checker is waiting for anything. */
   settled(): boolean {
-    for (const checker of this.checkers.values()) if (checker.settled?.() === false) return false;
-    return true;
+    return this.waiting.every((checker) => checker.settled?.() ?? true);
   }
 
   /** Whether every checker allows new requests after the heal. */
   mayProbe(): boolean {
-    for (const checker of this.checkers.values()) if (checker.mayProbe?.() === false) return false;
-    return true;
+    return this.waiting.every((checker) => checker.mayProbe?.() ?? true);
   }
 
   private startCount(goal: string): { times: number } {
@@ -128,6 +131,7 @@ export class Checks {
 
   private stop(owner: string): void {
     this.checkers.delete(owner);
+    this.waiting = this.waiting.filter(({ name }) => name !== owner);
     this.stream.remove(owner);
   }
 }

@@ -14,7 +14,7 @@ interface Audience {
 }
 
 export class FactStream {
-  private readonly facts: Facts;
+  private readonly facts: { [fact in keyof Facts]: Hear };
   private readonly audiences = new Map<string, Audience>();
   private readonly onThrow: (owner: string, error: unknown) => void;
 
@@ -62,7 +62,7 @@ export class FactStream {
 
   private connect({ fact, owners, listeners }: Audience): void {
     const make = tellerMakerOf(fact, listeners.length);
-    Reflect.set(this.facts, fact, make(listeners.slice(), (place, error) => { this.onThrow(at(owners, place), error); }));
+    this.facts[fact] = make(listeners.slice(), (place, error) => { this.onThrow(at(owners, place), error); });
   }
 }
 

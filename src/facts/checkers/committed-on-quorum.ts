@@ -10,10 +10,13 @@
  */
 import type { NodeId } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
-import type { NodeView } from '../views.ts';
+import type { JournalView, NodeView } from '../views.ts';
 
 export function committedOnQuorum({ ghosts, report }: CheckContext): Checker {
-  const nodes = new Map<NodeId, NodeView>();
+  /** In the order of their first start. */
+  const nodes = new Set<NodeView>();
+  /** By node. */
+  const journals: (JournalView | undefined)[] = [];
   const refused = new Set<NodeId>();
   /** What last passed the check. Until a disk loses something, lower indexes need no check. */
   let sound: { readonly configuration: NodeView['configuration']; readonly index: number } | null = null;
@@ -23,7 +26,8 @@ export function committedOnQuorum({ ghosts, report }: CheckContext): Checker {
     class: 'outcome',
 
     onBoot(node) {
-      nodes.set(node.id, node);
+      nodes.add(node);
+      journals[node.id] = node.journal;
       refused.delete(node.id);
       sound = null;
       judge(node, 'boot');
@@ -40,7 +44,7 @@ export function committedOnQuorum({ ghosts, report }: CheckContext): Checker {
     },
     onDurableCut(_id, fromIndex) {
       sound = null;
-      for (const node of nodes.values()) if (node.commitIndex >= fromIndex) judge(node, 'cut');
+      for (const node of nodes) if (node.commitIndex >= fromIndex) judge(node, 'cut');
     },
   };
 
@@ -75,7 +79,7 @@ export function committedOnQuorum({ ghosts, report }: CheckContext): Checker {
   }
 
   function lacks(voter: NodeId, index: number): boolean {
-    const journal = nodes.get(voter)?.journal;
+    const journal = journals[voter];
     if (journal === undefined) return false;
     // A pending record removes the entry, so the journal no longer shows it, but the disk still has it. The
     // voter counts as having the entry if it has ever had the committed one on disk.

@@ -38,7 +38,8 @@ export class Requests {
   invoke(client: number, number: number, command: unknown): Asked {
     const asked = this.askedBy(client, number, command);
     (this.open[client] ??= [])[number] = { asked, command };
-    if (command !== null) {
+    // A session identifies its commands, and the other ways of reading put nothing into the log.
+    if (command !== null && asked.session === 0 && asked.way === 'log') {
       note(this.byObject, command, asked);
       if (this.byValue !== null) note(this.byValue, canonicalJson(command), asked);
     }
