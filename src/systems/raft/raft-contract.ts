@@ -6,6 +6,7 @@ import { unreachable } from '../../base/assert.ts';
 import type { Meaning, NodeContract, RequestView } from '../../facts/contract.ts';
 import type { AskedKind, Wanted } from '../../facts/views.ts';
 import type { Call } from '../../history/judge/models.ts';
+import type { Operation } from './node/command.ts';
 import type { Message } from './node/messages.ts';
 import type { Raft } from './node/state.ts';
 
@@ -47,46 +48,44 @@ function meaningOf(message: Message): Meaning | null {
 }
 
 function requestOf(command: Raft['command']): RequestView {
-  if (command?.type === 'inSession') {
-    const { session, sequence, operation } = command;
-    return { kind: 'operation', way: 'log', session, sequence, atLeast: 0, call: callOf(operation), wanted: null };
-  }
-  const [way, atLeast] = command?.type === 'read' ? [command.way, command.atLeast] : ['log' as const, 0];
-  const kind = kindOf(command);
-  const wanted = kind === 'change' || kind === 'transfer' ? wantedBy(command) : null;
-  return { kind, way, session: 0, sequence: 0, atLeast, call: callOf(command), wanted };
-}
-
-function wantedBy(command: Raft['command']): Wanted | null {
-  if (command?.type === 'transferLeadership') return { type: 'leader', node: command.to };
-  if (command?.type === 'addLearner') return { type: 'member', node: command.node };
-  if (command?.type === 'addVoter' || command?.type === 'promoteLearner') return { type: 'voter', node: command.node };
-  if (command?.type === 'removeNode') return { type: 'removed', node: command.node };
-  return command?.type === 'changeVoters' ? { type: 'voters', voters: command.voters } : null;
-}
-
-/** The operation on the key-value store as a history records it. */
-function callOf(command: Raft['command']): Call | null {
-  if (command === null || !('key' in command)) return null;
+  if (command === null) return viaLog('operation', null, null);
   switch (command.type) {
-    case 'read':
-    case 'get': return { type: 'read', key: command.key };
-    case 'put': return { type: 'write', key: command.key, value: command.value };
-    case 'append':
-    case 'delete': return command;
-    case 'compareAndSet': {
-      const { key, expected, value } = command;
-      return { type: 'cas', key, expected, value };
+    case 'get': case 'put': case 'append': case 'delete': case 'compareAndSet': return viaLog('operation', callOf(command), null);
+    case 'inSession': {
+      const { session, sequence, operation } = command;
+      return { kind: 'operation', way: 'log', session, sequence, atLeast: 0, call: callOf(operation), wanted: null };
     }
+    case 'read': {
+      const { way, atLeast, key } = command;
+      return { kind: 'read', way, session: 0, sequence: 0, atLeast, call: { type: 'read', key }, wanted: null };
+    }
+    case 'openSession': return viaLog('openSession', null, null);
+    case 'takeSnapshot': return viaLog('snapshot', null, null);
+    case 'transferLeadership': return viaLog('transfer', null, { type: 'leader', node: command.to });
+    case 'addLearner': return viaLog('change', null, { type: 'member', node: command.node });
+    case 'addVoter': case 'promoteLearner': return viaLog('change', null, { type: 'voter', node: command.node });
+    case 'removeNode': return viaLog('change', null, { type: 'removed', node: command.node });
+    case 'changeVoters': return viaLog('change', null, { type: 'voters', voters: command.voters });
+    case 'configuration': return viaLog('change', null, null);
     default: return unreachable(command);
   }
 }
 
-const KINDS: { readonly [type in NonNullable<Raft['command']>['type']]?: AskedKind } = {
-  read: 'read', openSession: 'openSession', transferLeadership: 'transfer', takeSnapshot: 'snapshot',
-  addLearner: 'change', promoteLearner: 'change', addVoter: 'change', removeNode: 'change', changeVoters: 'change', configuration: 'change',
-};
+function viaLog(kind: AskedKind, call: Call | null, wanted: Wanted | null): RequestView {
+  return { kind, way: 'log', session: 0, sequence: 0, atLeast: 0, call, wanted };
+}
 
-function kindOf(command: Raft['command']): AskedKind {
-  return command === null ? 'operation' : KINDS[command.type] ?? 'operation';
+/** The operation on the key-value store as a history records it. */
+function callOf(operation: Operation): Call {
+  switch (operation.type) {
+    case 'get': return { type: 'read', key: operation.key };
+    case 'put': return { type: 'write', key: operation.key, value: operation.value };
+    case 'append':
+    case 'delete': return operation;
+    case 'compareAndSet': {
+      const { key, expected, value } = operation;
+      return { type: 'cas', key, expected, value };
+    }
+    default: return unreachable(operation);
+  }
 }

@@ -5,6 +5,7 @@
  */
 import { z } from 'zod';
 import { isPlain } from '../../base/equal.ts';
+import { takeFirst } from '../../base/lists.ts';
 import type { Draw } from '../../kernel/choices.ts';
 import type { Json } from '../../kernel/plan.ts';
 import type { ClientScript, Workload } from '../../kernel/workload.ts';
@@ -87,7 +88,7 @@ function clientScript(number: number, mix: Mix): ClientScript {
   let drawn: Drawn | null = null;
   const known = new KnownValues();
   /** The operations in progress and the requests that contain them, the oldest first. */
-  let sent: { readonly request: Request; readonly operation: Operation }[] = [];
+  const sent: { readonly request: Request; readonly operation: Operation }[] = [];
   /** The sequence numbers of the operations in progress, in ascending order. */
   let open: number[] = [];
 
@@ -117,13 +118,15 @@ function clientScript(number: number, mix: Mix): ClientScript {
       return !FINAL.has(reason);
     },
 
-    retriesUnknown: (command) => (typeOf(command) === 'inSession' || typeOf(command) === 'read' ? true : undefined),
+    retriesUnknown(command) {
+      const type = typeOf(command);
+      return type === 'inSession' || type === 'read' ? true : undefined;
+    },
 
     returned(command, answer) {
       const position = positionOf(answer);
-      const ended = sent.find(({ request }) => request === command);
+      const ended = takeFirst(sent, ({ request }) => request === command);
       if (ended !== undefined) known.learn(ended.operation, answer);
-      sent = sent.filter((each) => each !== ended);
       if (position !== null) seen = Math.max(seen, position);
       if (ended === undefined && typeOf(command) === 'openSession' && position !== null) {
         session = position;
@@ -131,7 +134,7 @@ function clientScript(number: number, mix: Mix): ClientScript {
         open = [];
       } else if (ended?.request.type === 'inSession' && ended.request.session === session) {
         const { sequence: answered } = ended.request;
-        open = open.filter((each) => each !== answered);
+        takeFirst(open, (each) => each === answered);
       }
       return [];
     },
@@ -172,7 +175,7 @@ function completed(drawn: Drawn, known: KnownValues): Operation {
 }
 
 function typeOf(command: Json): unknown {
-  return typeof command === 'object' && command !== null && 'type' in command ? command.type : undefined;
+  return isPlain(command) ? command['type'] : undefined;
 }
 
 /** Returns the log position in an answer, or null. */

@@ -142,5 +142,5 @@ function committedByMatchIndex(state: Readonly<RaftState>): LogIndex {
   const { adopted, commitIndex, currentTerm, log } = state;
   const isSettled = adopted.index <= commitIndex && adopted.configuration.oldVoters === null;
   if (!isSettled || log.termAt(commitIndex) !== currentTerm) return commitIndex;
-  return Math.min(commitIndex, quorumReached(rules, state, state.durableIndex, ({ matchIndex }) => matchIndex, 0));
+  return Math.min(commitIndex, quorumReached(rules, state, 'matchIndex', state.durableIndex, 0));
 }

@@ -9,7 +9,7 @@ import type { Entry } from './entry.ts';
 import { quorumReached } from './quorum.ts';
 import { refuse } from './refusals.ts';
 import type { Rules } from './rules.ts';
-import type { Progress, RaftState, Signal } from './state.ts';
+import type { RaftState, Signal } from './state.ts';
 import type { Applied } from './state-machine.ts';
 
 /**
@@ -17,14 +17,10 @@ import type { Applied } from './state-machine.ts';
  * AdvanceCommitIndex.
  */
 export function advanceCommitIndex(rules: Rules, state: RaftState, effects: Effects): void {
-  const agreed = quorumReached(rules, state, rules.ownMatchIndex(state), matchIndexOf, state.commitIndex);
+  const agreed = quorumReached(rules, state, 'matchIndex', rules.ownMatchIndex(state), state.commitIndex);
   if (agreed <= state.commitIndex || !rules.mayCommit(state, agreed)) return;
   state.commitIndex = agreed;
   applyCommitted(rules, state, effects);
-}
-
-function matchIndexOf({ matchIndex }: Progress): number {
-  return matchIndex;
 }
 
 /** The leader's own write is durable. This counts like an acknowledgement from a follower. */

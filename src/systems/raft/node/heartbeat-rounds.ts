@@ -59,7 +59,7 @@ function noteRound(rules: Rules, state: RaftState, follower: Progress, round: nu
  * Updates the latest round to which a quorum has replied. A leader that is the only voter confirms itself.
  */
 export function noteAnswers(rules: Rules, state: RaftState): void {
-  const answered = quorumReached(rules, state, state.round, roundOf, state.answeredRound);
+  const answered = quorumReached(rules, state, 'round', state.round, state.answeredRound);
   if (answered <= state.answeredRound) return;
   state.answeredRound = answered;
   const { rounds } = state;
@@ -70,8 +70,4 @@ export function noteAnswers(rules: Rules, state: RaftState): void {
     done++;
   }
   if (done > 0) rounds.splice(0, done);
-}
-
-function roundOf({ round }: Progress): number {
-  return round;
 }

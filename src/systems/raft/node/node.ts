@@ -152,9 +152,10 @@ function handle(rules: Rules, state: RaftState, event: NodeEvent<Raft>, effects:
  * does not update the term.
  */
 function receive(rules: Rules, state: RaftState, from: NodeId, message: Message, effects: Effects): void {
-  if (rules.ignoresVoteRequest(state, message)) return;
+  const { type } = message;
+  if (type === 'requestVote' && rules.ignoresVoteRequest(state, message)) return;
   if (rules.observesHigherTerm(state, message)) updateTerm(state, message.term, effects);
-  switch (message.type) {
+  switch (type) {
     case 'requestVote': handleRequestVoteRequest(rules, state, from, message, effects); return;
     case 'requestVoteReply': handleRequestVoteReply(rules, state, from, message, effects); return;
     case 'requestPreVote': handleRequestPreVoteRequest(rules, state, from, message, effects); return;

@@ -20,32 +20,40 @@ export function isQuorum(rules: Rules, { voterSets }: Adopted, nodes: readonly N
   return true;
 }
 
+/** What nodes reach: an index of the log, or a round of heartbeats. */
+type Measure = 'matchIndex' | 'round';
+
 /**
  * The highest number above `above` that a quorum has reached, or 0. `own` is the leader's own number, which
  * counts if the leader is a voter.
  */
-export function quorumReached(
-  rules: Rules, state: RaftState, own: number, reached: (follower: Progress) => number, above: number,
-): number {
+export function quorumReached(rules: Rules, state: RaftState, measure: Measure, own: number, above: number): number {
   let ahead = own > above ? 1 : 0;
-  for (const follower of state.progress) if (reached(follower) > above) ahead++;
+  for (const follower of state.progress) if (reached(follower, measure) > above) ahead++;
   let lowest = Infinity;
   for (const voters of state.adopted.voterSets) {
     const quorum = rules.quorum(voters.length);
     // A shortcut: after most replies, too few nodes are ahead for any quorum.
     if (ahead < quorum) return 0;
-    const byVoter = voters.map((voter) => (voter === state.id ? own : reachedBy(state, voter, reached)));
-    const agreed = rules.agreedIndex(byVoter, quorum, above);
+    const agreed = rules.agreedIndex(reachedBy(voters, state, measure, own), quorum, above);
     if (agreed < lowest) lowest = agreed;
   }
   return lowest;
 }
 
-function reachedBy(state: RaftState, voter: NodeId, reached: (follower: Progress) => number): number {
-  const follower = progressOf(state, voter);
-  return follower === undefined ? 0 : reached(follower);
+function reachedBy(voters: readonly NodeId[], state: RaftState, measure: Measure, own: number): readonly number[] {
+  return voters.map((voter) => {
+    if (voter === state.id) return own;
+    const follower = progressOf(state, voter);
+    return follower === undefined ? 0 : reached(follower, measure);
+  });
+}
+
+function reached(follower: Progress, measure: Measure): number {
+  return measure === 'round' ? follower.round : follower.matchIndex;
 }
 
 export function progressOf(state: RaftState, id: NodeId): Progress | undefined {
-  return state.progress.find((progress) => progress.id === id);
+  for (const follower of state.progress) if (follower.id === id) return follower;
+  return undefined;
 }

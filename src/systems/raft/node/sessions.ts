@@ -12,6 +12,8 @@ export interface Session {
   readonly id: SessionId;
   /** By the log's clock. */
   lastActiveUs: Micros;
+  /** Orders the sessions by their last activity. Several of them can be active at the same time. */
+  activity: number;
   /** The client has the answers to all operations below this sequence number. */
   unanswered: number;
   /** Results by sequence number. */
@@ -24,10 +26,8 @@ export interface Session {
 export type Standing = 'new' | 'repeated' | 'expired';
 
 export class Sessions {
-  /** In the order of their last activity, the longest idle first. */
   private readonly open = new Map<SessionId, Session>();
-  /** The most recently active session, which is the last one in `open`. Null if it was closed. */
-  private newest: Session | null = null;
+  private activities = 0;
   /** No session was last active before this time. */
   private oldestUs: Micros = Infinity;
 
@@ -39,7 +39,7 @@ export class Sessions {
   }
 
   create(id: SessionId, timeUs: Micros): Session {
-    const session: Session = { id, lastActiveUs: timeUs, unanswered: 1, replies: new Map(), hash: 0 };
+    const session: Session = { id, lastActiveUs: timeUs, activity: ++this.activities, unanswered: 1, replies: new Map(), hash: 0 };
     this.add(session);
     return session;
   }
@@ -48,6 +48,7 @@ export class Sessions {
   touch(session: Session, timeUs: Micros, unanswered: number): void {
     this.hash ^= session.hash;
     session.lastActiveUs = timeUs;
+    session.activity = ++this.activities;
     if (unanswered > session.unanswered) {
       session.unanswered = unanswered;
       for (const sequence of session.replies.keys()) {
@@ -56,10 +57,6 @@ export class Sessions {
     }
     session.hash = hashSession(session);
     this.hash ^= session.hash;
-    if (this.newest === session) return;
-    this.open.delete(session.id);
-    this.open.set(session.id, session);
-    this.newest = session;
   }
 
   remember(session: Session, sequence: number, result: Result): void {
@@ -76,7 +73,7 @@ export class Sessions {
   expire(timeUs: Micros, isExpired: (lastActiveUs: Micros, timeUs: Micros) => boolean): void {
     if (!isExpired(this.oldestUs, timeUs)) return;
     this.oldestUs = Infinity;
-    for (const session of this.open.values()) {
+    for (const session of this.longestIdleFirst()) {
       if (!isExpired(session.lastActiveUs, timeUs)) {
         this.oldestUs = session.lastActiveUs;
         return;
@@ -86,24 +83,26 @@ export class Sessions {
   }
 
   pieces(): readonly SessionPiece[] {
-    return [...this.open.values()].map(pieceOf);
+    return this.longestIdleFirst().map(pieceOf);
   }
 
   clear(): void {
     this.open.clear();
-    this.newest = null;
     this.oldestUs = Infinity;
     this.hash = 0;
   }
 
   restore({ session: id, lastActiveUs, unanswered, replies }: SessionPiece): void {
     const known = new Map(replies.map(({ sequence, result }) => [sequence, result]));
-    this.add({ id, lastActiveUs, unanswered, replies: known, hash: 0 });
+    this.add({ id, lastActiveUs, activity: ++this.activities, unanswered, replies: known, hash: 0 });
+  }
+
+  private longestIdleFirst(): readonly Session[] {
+    return [...this.open.values()].sort((one, other) => one.activity - other.activity);
   }
 
   private add(session: Session): void {
     this.open.set(session.id, session);
-    this.newest = session;
     this.oldestUs = Math.min(this.oldestUs, session.lastActiveUs);
     session.hash = hashSession(session);
     this.hash ^= session.hash;
@@ -111,7 +110,6 @@ export class Sessions {
 
   private remove(session: Session): void {
     this.open.delete(session.id);
-    if (this.newest === session) this.newest = null;
     this.hash ^= session.hash;
   }
 }

@@ -45,7 +45,8 @@ test('the number reached by a quorum is the highest one that all nodes of some q
     const at = (node: number): number => (node === 1 ? own : reached[node - 1] ?? 0);
     const possible = Array.from({ length: 10 }, (_, i) => 9 - i)
       .find((number) => hasMajorities(held, [1, 2, 3, 4, 5, 6, 7].filter((node) => at(node) >= number)));
-    const found = quorumReached(rules, state, own, ({ id }) => at(id), above);
+    for (const follower of state.progress) follower.round = at(follower.id);
+    const found = quorumReached(rules, state, 'round', own, above);
     expect(found > above ? found : 0).toBe(possible !== undefined && possible > above ? possible : 0);
   }));
 });

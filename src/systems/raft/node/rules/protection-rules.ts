@@ -2,7 +2,7 @@
  * Rules that prevent unnecessary elections and useless leaders: PreVote (diss. §9.6), CheckQuorum (§6.2), and
  * votes that are refused while a node hears from a leader (§4.2.3).
  */
-import type { Message, RequestPreVote, RequestPreVoteReply } from '../messages.ts';
+import type { RequestPreVote, RequestPreVoteReply, RequestVote } from '../messages.ts';
 import type { Progress, RaftState } from '../state.ts';
 
 type State = Readonly<RaftState>;
@@ -26,9 +26,8 @@ export const protectionRules = {
    * node that cannot hear the leader would depose it again and again, and so would a removed node that does
    * not know of its removal. Requests that the leader itself has caused are not ignored. diss. §4.2.3.
    */
-  ignoresVoteRequest(state: State, message: Message): boolean {
-    if (!state.settings.checkQuorum || message.type !== 'requestVote') return false;
-    return !message.transfer && protectionRules.hearsLeader(state);
+  ignoresVoteRequest(state: State, request: RequestVote): boolean {
+    return state.settings.checkQuorum && !request.transfer && protectionRules.hearsLeader(state);
   },
 
   /**
