@@ -25,7 +25,7 @@ export interface Measured {
   readonly mutants?: readonly string[];
   readonly answers?: readonly Answers[];
   readonly events: number;
-  /** The processor time of the job. */
+  /** The processor time of a search, and the elapsed time of other jobs. */
   readonly seconds: number;
   readonly isFound: boolean;
 }

@@ -1,5 +1,5 @@
 /**
- * Runs one version of the simulator in its own process, and measures processor time. The first argument is the
+ * Runs one version of the simulator in its own process, and measures its time. The first argument is the
  * folder with the compiled version. The second one is that of the version whose plans are used if a job asks for
  * them. The parent process sends jobs, one at a time (`measured-version.ts`).
  */
@@ -43,7 +43,7 @@ function resultOf(job: Job): Measured {
 /** Runs seeds with a mutant until one shows its damage. */
 function search({ mutant, from, seeds }: Job & { readonly type: 'search' }): Measured {
   const name = version.raftSystem.mutants.find(({ id }) => id === mutant)?.profile;
-  const secondsSince = stopwatch();
+  const secondsSince = stopwatch(processorSeconds);
   let events = 0;
   for (let seed = from; seed < from + seeds; seed++) {
     const outcome = version.run(draw(version, seed, name, mutant), version.raftSystem);
@@ -55,7 +55,7 @@ function search({ mutant, from, seeds }: Job & { readonly type: 'search' }): Mea
 
 function runAll({ from, seeds, plans }: Job & { readonly type: 'run' }): Measured {
   const cases = Array.from({ length: seeds }, (_, i) => draw(plans === 'own' ? version : other, from + i));
-  const secondsSince = stopwatch();
+  const secondsSince = stopwatch(elapsedSeconds);
   const events = cases.reduce((sum, testCase) => sum + version.run(testCase, version.raftSystem).events, 0);
   return { events, seconds: secondsSince(), isFound: false };
 }
@@ -64,7 +64,7 @@ function runAll({ from, seeds, plans }: Job & { readonly type: 'run' }): Measure
 function runFive(from: number, systems: readonly System[]): Measured {
   const { drawCase, raftSystem, run } = version;
   const cases = systems.map((_, i) => drawCase(raftSystem, at(raftSystem.profiles, 0), from + i, 'outcome', { nodes: 5 }));
-  const secondsSince = stopwatch();
+  const secondsSince = stopwatch(elapsedSeconds);
   const events = cases.reduce((sum, testCase, i) => sum + run(testCase, at(systems, i)).events, 0);
   return { events, seconds: secondsSince(), isFound: false };
 }
@@ -74,12 +74,20 @@ function draw({ drawCase, raftSystem }: Version, seed: number, name?: string, mu
   return drawCase(raftSystem, profile, seed, 'outcome', mutant === undefined ? {} : { mutant });
 }
 
-function stopwatch(): () => number {
-  const before = process.cpuUsage();
-  return () => {
-    const { user, system } = process.cpuUsage(before);
-    return (user + system) / 1e6;
-  };
+function stopwatch(seconds: () => number): () => number {
+  const before = seconds();
+  return () => seconds() - before;
+}
+
+/** Includes the threads in which V8 compiles code and collects garbage. */
+function processorSeconds(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1e6;
+}
+
+/** For the cost of an event. Long after the start, V8 still compiles rare functions in another thread, which does not delay the run. */
+function elapsedSeconds(): number {
+  return performance.now() / 1000;
 }
 
 /** Runs are made through the entry of the package, as users make them. The first versions have the files of `run/` in `fuzz/`. */
