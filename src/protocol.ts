@@ -144,6 +144,8 @@ export interface Protocol<V extends Vocabulary = Vocabulary> {
   fingerprint(message: V['message'], sink: Sink): void;
   /** Adds all fields of a journal record to the digest of the run. */
   fingerprintRecord(record: V['record'], sink: Sink): void;
+  /** Adds the result of a command to the digest of the run. Without this method, the whole JSON is added, which is slower. */
+  fingerprintResult?(result: V['result'], sink: Sink): void;
   /**
    * Whether this record replaces all earlier records of the journal, as a checkpoint does. Once it is
    * durable, the disk drops the earlier records. Without this method, the disk keeps all records.

@@ -112,13 +112,18 @@ function reply(world: World, process: NodeProcess, { request, answer }: Of<'repl
   const { clients, digest, hooks, nowUs } = world;
   digest.word(request);
   digest.word(ANSWER[answer.type]);
-  if (answer.type === 'ok') digestJson(answer.result, digest);
+  if (answer.type === 'ok') digestResult(world, answer.result);
   hooks.replied?.(process.id, request, answer);
   clients.played.answered(request, answer);
   const receiver = clients.links.receiver(request, process.id);
   if (receiver === undefined) return;
   const { client, delayUs } = receiver;
   world.push(nowUs + delayUs, { type: 'answer', client, request, answer });
+}
+
+function digestResult({ subject: { protocol }, digest }: World, result: unknown): void {
+  if (protocol.fingerprintResult === undefined) digestJson(result, digest);
+  else protocol.fingerprintResult(result, digest);
 }
 
 function persist(world: World, process: NodeProcess, effect: Of<'persist'>, madeAt: number | null): void {

@@ -14,7 +14,7 @@ const COMMITTED = {
   'effects': 1.31,
   'messages': 0.486,
   'random draws': 1.272,
-  'digest words': 8.211,
+  'digest words': 5.619,
   'facts': 2.207,
   'listener calls': 5.272,
 };

@@ -38,7 +38,7 @@ import type { Rules } from './rules.ts';
 import type { Raft, RaftState, Signal } from './state.ts';
 import { StateMachine } from './state-machine.ts';
 import { updateTerm } from './terms.ts';
-import { fingerprintMessage, isBulk, messageBytes } from './wire.ts';
+import { fingerprintMessage, fingerprintResult, isBulk, messageBytes } from './wire.ts';
 
 /** Creates a Raft that follows `rules`: the correct ones, or those of a mutant. */
 export function createRaft(rules: Rules): Protocol<Raft> {
@@ -60,6 +60,7 @@ export function createRaft(rules: Rules): Protocol<Raft> {
     isBulk,
     fingerprint: fingerprintMessage,
     fingerprintRecord,
+    fingerprintResult,
     supersedes,
   };
 }

@@ -1,8 +1,9 @@
-/** The size of messages, and how they enter a digest. `messages.ts` explains their fields. */
+/** The size of messages, and how messages and results enter a digest. `messages.ts` explains the fields of messages. */
 import { unreachable } from '../../../base/assert.ts';
-import type { Sink } from '../../../base/digest.ts';
+import { combined, type Sink } from '../../../base/digest.ts';
+import type { Result } from './command.ts';
 import type { Entry } from './entry.ts';
-import type { AppendEntries, InstallSnapshot, Message } from './messages.ts';
+import type { Message } from './messages.ts';
 import { hashPiece, hashSnapshot, headerBytes, type Piece, pieceBytes } from './snapshot.ts';
 
 /**
@@ -32,89 +33,60 @@ export function isBulk(message: Message): boolean {
 }
 
 /**
- * Adds everything that distinguishes this message from others to a digest. An entry is included through its
- * hash.
+ * Adds everything that distinguishes this message from others to a digest. The first number stands for its type and its flag. An
+ * entry is included through its hash.
  */
 export function fingerprintMessage(message: Message, sink: Sink): void {
-  sink.word(message.term);
   switch (message.type) {
-    case 'requestVote':
-      sink.word(message.transfer ? 10 : 1);
-      sink.word(message.candidate);
-      sink.word(message.lastLogIndex);
-      sink.word(message.lastLogTerm);
-      return;
-    case 'requestVoteReply':
-      sink.word(message.voteGranted ? 3 : 2);
-      return;
-    case 'requestPreVote':
-      sink.word(7);
-      sink.word(message.candidate);
-      sink.word(message.lastLogIndex);
-      sink.word(message.lastLogTerm);
-      return;
-    case 'requestPreVoteReply':
-      sink.word(message.preVoteGranted ? 9 : 8);
-      sink.word(message.forTerm);
-      return;
     case 'appendEntries':
-      fingerprintAppendEntries(message, sink);
+      sink.word(combined(1, message.term, message.leader, message.round));
+      sink.word(combined(message.prevLogIndex, message.prevLogTerm, message.leaderCommit, message.entries.length));
+      for (const entry of message.entries) sink.word(entry.hash);
       return;
     case 'appendEntriesReply':
-      sink.word(message.success ? 6 : 5);
-      sink.word(message.prevLogIndex);
-      sink.word(message.matchIndex);
-      sink.word(message.conflictTerm);
-      sink.word(message.conflictIndex);
-      sink.word(message.round);
+      sink.word(combined(message.success ? 2 : 3, message.term, message.prevLogIndex, message.round));
+      sink.word(combined(message.matchIndex, message.conflictTerm, message.conflictIndex, 0));
+      return;
+    case 'requestVote':
+      sink.word(combined(message.transfer ? 4 : 5, message.term, message.candidate, 0));
+      sink.word(combined(message.lastLogIndex, message.lastLogTerm, 0, 0));
+      return;
+    case 'requestVoteReply':
+      sink.word(combined(message.voteGranted ? 6 : 7, message.term, 0, 0));
+      return;
+    case 'requestPreVote':
+      sink.word(combined(8, message.term, message.candidate, 0));
+      sink.word(combined(message.lastLogIndex, message.lastLogTerm, 0, 0));
+      return;
+    case 'requestPreVoteReply':
+      sink.word(combined(message.preVoteGranted ? 9 : 10, message.term, message.forTerm, 0));
       return;
     case 'installSnapshot':
-      fingerprintInstallSnapshot(message, sink);
+      sink.word(combined(11, message.term, message.leader, message.round));
+      sink.word(combined(hashSnapshot(message.header), message.offset, message.pieces.length, 0));
+      for (const piece of message.pieces) sink.word(hashPiece(piece));
       return;
     case 'installSnapshotReply':
-      sink.word(12);
-      sink.word(message.index);
-      sink.word(message.offset);
-      sink.word(message.received);
-      sink.word(message.matchIndex);
-      sink.word(message.round);
+      sink.word(combined(12, message.term, message.index, message.round));
+      sink.word(combined(message.offset, message.received, message.matchIndex, 0));
       return;
     case 'timeoutNow':
-      sink.word(13);
-      sink.word(message.leader);
+      sink.word(combined(13, message.term, message.leader, 0));
       return;
     case 'readIndex':
-      sink.word(14);
-      sink.word(message.ordinal);
+      sink.word(combined(14, message.term, message.ordinal, 0));
       return;
     case 'readIndexReply':
-      sink.word(15);
-      sink.word(message.ordinal);
-      sink.word(message.readIndex);
+      sink.word(combined(15, message.term, message.ordinal, message.readIndex));
       return;
     default: unreachable(message);
   }
 }
 
-function fingerprintAppendEntries(message: AppendEntries, sink: Sink): void {
-  sink.word(4);
-  sink.word(message.leader);
-  sink.word(message.prevLogIndex);
-  sink.word(message.prevLogTerm);
-  sink.word(message.leaderCommit);
-  sink.word(message.round);
-  sink.word(message.entries.length);
-  for (const entry of message.entries) sink.word(entry.hash);
-}
-
-function fingerprintInstallSnapshot(message: InstallSnapshot, sink: Sink): void {
-  sink.word(11);
-  sink.word(message.leader);
-  sink.word(hashSnapshot(message.header));
-  sink.word(message.offset);
-  sink.word(message.round);
-  sink.word(message.pieces.length);
-  for (const piece of message.pieces) sink.word(hashPiece(piece));
+/** Texts can be long, so only their length is added. Their content follows from the state, whose hash is in the digest already. */
+export function fingerprintResult({ index, value }: Result, sink: Sink): void {
+  sink.word(index);
+  sink.word(typeof value === 'string' ? value.length : ~Number(value));
 }
 
 function entriesBytes(entries: readonly Entry[]): number {

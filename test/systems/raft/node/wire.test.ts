@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Sink } from '../../../../src/base/digest.ts';
 import type { Message } from '../../../../src/systems/raft/node/messages.ts';
 import type { SnapshotHeader } from '../../../../src/systems/raft/node/snapshot.ts';
-import { fingerprintMessage, isBulk, messageBytes } from '../../../../src/systems/raft/node/wire.ts';
+import { fingerprintMessage, fingerprintResult, isBulk, messageBytes } from '../../../../src/systems/raft/node/wire.ts';
 import { configuration, entry, chunk, received, slot, snapshotOf } from '../../../support/raft-cluster.ts';
 import { appendEntries, entries, matched, mismatched, preVote, requestPreVote, requestVote } from '../../../support/raft-node.ts';
 
@@ -64,6 +64,16 @@ test('different messages have different fingerprints, and equal ones the same', 
 
 test('a fingerprint consists of 32-bit integers', () => {
   for (const message of messages) expect(fingerprint(message)).toMatch(/^-?\d+( -?\d+)*$/);
+});
+
+test('the fingerprint of a result shows its index, the length of a text, and whether a comparison succeeded', () => {
+  const results = [[1, 'a'], [2, 'a'], [1, 'ab'], [1, ''], [1, true], [1, false], [1, 7]] as const;
+  const fingerprints = results.map(([index, value]) => {
+    const words: number[] = [];
+    fingerprintResult({ index, value }, { word: (word) => { words.push(word); } });
+    return words.join(' ');
+  });
+  expect(new Set(fingerprints).size).toBe(results.length);
 });
 
 test('only entries and pieces change the size of a message', () => {
