@@ -10,25 +10,28 @@ import { EventQueue } from '../src/base/event-queue.ts';
 import type { Case } from '../src/run/case-type.ts';
 import { run } from '../src/run/run.ts';
 import { raftSystem } from '../src/systems/raft/system.ts';
-import { calmCase, chaosCase, restartingCase } from './support/plans.ts';
+import { calmCase, chaosCase, repeated, restartingCase } from './support/plans.ts';
 import { countCase, withoutCheckers } from './support/run-bare.ts';
 
 const WARM_UP_SEEDS = 150;
 const SEEDS = 400;
 const ROUNDS = 5;
 const ETCD_ROUNDS = 15;
+const LARGER_SEEDS = 100;
+const LONGER = 30;
 const PAIRS = 1_000;
 const IDLE_SECONDS = 2_000;
 const LOADED_SECONDS = 200;
 const RESTART_SECONDS = [10, 100, 300];
 
 await chaos();
+larger();
 calm();
 restarts();
 
 async function chaos(): Promise<void> {
   for (let seed = 1; seed <= WARM_UP_SEEDS; seed++) run(chaosCase(seed), raftSystem);
-  const cases = seeds(SEEDS).map(chaosCase);
+  const cases = seeds(SEEDS).map((seed) => chaosCase(seed));
   const checked = median(() => perEvent(cases.map((testCase) => () => run(testCase, raftSystem).events)));
   const bareRuns = cases.map(withoutCheckers);
   const bare = median(() => perEvent(bareRuns));
@@ -42,6 +45,21 @@ async function chaos(): Promise<void> {
   print(`  a bare push and pop at the mean depth of ${depth.toFixed(0)}: ${queue.toFixed(0)} ns, so an event costs `
     + `${(checked / queue).toFixed(1)} times that`);
   print(`  events in a run: median ${events[SEEDS >> 1] ?? 0}, longest ${events[SEEDS - 1] ?? 0}`);
+}
+
+/** Compares the cost of an event in larger runs with that in the usual run of the same seed. */
+function larger(): void {
+  const kinds = {
+    'nine nodes': (seed: number) => chaosCase(seed, 9),
+    [`a chaos that is repeated ${LONGER} times`]: (seed: number) => repeated(chaosCase(seed), LONGER),
+  };
+  const costOf = (testCase: Case): number => perEvent([() => run(testCase, raftSystem).events]);
+  print(`the time of an event, relative to the usual run of the same seed, over ${LARGER_SEEDS} seeds`);
+  for (const [name, caseOf] of Object.entries(kinds)) {
+    const ratios = seeds(LARGER_SEEDS).map((seed) => costOf(caseOf(seed)) / costOf(chaosCase(seed))).sort((a, b) => a - b);
+    const percentile = (percent: number): string => (ratios[Math.ceil((LARGER_SEEDS * percent) / 100) - 1] ?? NaN).toFixed(2);
+    print(`  ${name}: median ${percentile(50)}, 90th percentile ${percentile(90)}, highest ${percentile(100)}`);
+  }
 }
 
 function calm(): void {

@@ -11,9 +11,19 @@ import { raftSystem } from '../../src/systems/raft/system.ts';
 
 const millisecond: Latency = { minUs: 500, medianUs: 1_000, tailPpm: 0, maxUs: 2_000 };
 
-/** Returns the case of a seed of the default profile, with five nodes. */
-export function chaosCase(seed: number): Case {
-  return drawCase(raftSystem, at(raftSystem.profiles, 0), seed, 'rule', { nodes: 5 });
+/** Returns the case of a seed of the default profile. */
+export function chaosCase(seed: number, nodes = 5): Case {
+  return drawCase(raftSystem, at(raftSystem.profiles, 0), seed, 'rule', { nodes });
+}
+
+/** Returns a case whose chaos lasts `times` as long. Its timed faults are repeated. */
+export function repeated(testCase: Case, times: number): Case {
+  const { plan } = testCase;
+  const { chaosUs } = plan.phases;
+  const faults = plan.faults.flatMap((fault): Fault[] =>
+    ('at' in fault ? Array.from({ length: times }, (_, i) => ({ ...fault, at: fault.at + i * chaosUs })) : [fault]));
+  const phases = { ...plan.phases, chaosUs: times * chaosUs };
+  return { ...testCase, maxEvents: times * testCase.maxEvents, plan: { ...plan, faults, phases } };
 }
 
 /**
