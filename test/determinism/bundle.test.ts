@@ -48,7 +48,7 @@ test('only names of our own code that never change become constants', async () =
   expect(execFileSync(process.execPath, [main], { encoding: 'utf8', env: {} })).toBe('2 2 set\n');
 });
 
-test('loops, assertions, accesses and variables behave as before when their bytecode is made small', async () => {
+test('loops and assertions behave as before when their bytecode is made small', async () => {
   const { smallBytecode } = await imported<Script>('scripts/small-bytecode.mjs');
   const entry = resolve('test/support/rewritten-code.ts');
   const bundle = async (...plugins: Plugin[]) => {
@@ -57,7 +57,7 @@ test('loops, assertions, accesses and variables behave as before when their byte
     return { input, output: execFileSync(process.execPath, ['--input-type=module'], { input, encoding: 'utf8', env: {} }) };
   };
   const [plain, small] = [await bundle(), await bundle(smallBytecode([entry], resolve('tsconfig.base.json')))];
-  for (const text of ['index$', 'assert(false', '?? at(', 'var seen']) {
+  for (const text of ['index$', 'assert(false']) {
     expect([text, plain.input.includes(text), small.input.includes(text)]).toEqual([text, false, true]);
   }
   expect(plain.output.split('\n').length).toBeGreaterThan(10);

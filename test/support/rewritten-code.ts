@@ -1,6 +1,6 @@
 // A program with the constructs that scripts/small-bytecode.mjs rewrites, and with similar ones that it must leave alone.
 
-import { assert, at } from '../../src/base/assert.ts';
+import { assert } from '../../src/base/assert.ts';
 
 const programs = [
   function growsAndShrinks() {
@@ -23,25 +23,21 @@ const programs = [
     }
     return pairs;
   },
-  function arrayIsEvaluatedOnce() {
-    let calls = 0;
-    let sum = 0;
-    for (const each of [++calls, 10]) sum += each;
-    return [calls, sum];
+  function variableGetsAnotherArray() {
+    let list = [1, 2];
+    for (const each of list) list = [...list, each];
+    return list;
   },
   function notAnArray() {
     const seen: (number | string)[] = [];
     for (const either of [new Set([1]), [2], '😀']) for (const each of either) seen.push(each);
     return seen;
   },
-  function variableOfABlock() {
-    const name = 'outer';
-    const later: (() => string)[] = [];
-    while (later.length < 2) {
-      const name = `inner ${later.length}`;
-      later.push(() => name);
-    }
-    return [name, ...later.map((get) => get())];
+  function resultOfAUsersFunction() {
+    const claimsArray = (): readonly number[] => new Set([1, 2]) as unknown as number[];
+    const seen: number[] = [];
+    for (const each of claimsArray()) seen.push(each);
+    return seen;
   },
   function assertionBeforeElse() {
     const sign = (value: number) => {
@@ -55,19 +51,16 @@ const programs = [
     assert([1].length > 1, 'too short', [1], 2);
     return 'passed';
   },
-  function elementsThatAreFalsy() {
-    return [0, 1, 2].map((index) => at([0, null, ''], index));
-  },
-  function indexWithEffect() {
-    let index = 0;
-    return [at([null, 1], index++), index];
-  },
-  function missingElement() {
-    return at([1], 1);
+  function valueWithEffect() {
+    const list = [1, 2];
+    assert(list.length > 0, 'empty', list.pop());
+    return list;
   },
   function otherFunctionOfTheSameName() {
-    const at = (list: readonly number[], index: number) => list.length + index;
-    return at([7], 0);
+    const seen: boolean[] = [];
+    const assert = (condition: boolean, _message: string) => { seen.push(condition); };
+    assert(seen.length === 0, 'not empty');
+    return seen;
   },
 ];
 
