@@ -1,6 +1,6 @@
 /** The size of messages, and how messages and results enter a digest. `messages.ts` explains the fields of messages. */
 import { unreachable } from '../../../base/assert.ts';
-import { combined, type Sink } from '../../../base/digest.ts';
+import { combined, digestJson, type Sink } from '../../../base/digest.ts';
 import type { Result } from './command.ts';
 import type { Entry } from './entry.ts';
 import type { Message } from './messages.ts';
@@ -33,8 +33,8 @@ export function isBulk(message: Message): boolean {
 }
 
 /**
- * Adds everything that distinguishes this message from others to a digest. The first number stands for its type and its flag. An
- * entry is included through its hash.
+ * Adds everything that distinguishes this message from others to a digest. Each type of message begins with a
+ * constant of its own, or with one of two if it has a boolean field. An entry is included through its hash.
  */
 export function fingerprintMessage(message: Message, sink: Sink): void {
   switch (message.type) {
@@ -83,10 +83,9 @@ export function fingerprintMessage(message: Message, sink: Sink): void {
   }
 }
 
-/** Texts can be long, so only their length is added. Their content follows from the state, whose hash is in the digest already. */
 export function fingerprintResult({ index, value }: Result, sink: Sink): void {
   sink.word(index);
-  sink.word(typeof value === 'string' ? value.length : ~Number(value));
+  digestJson(value, sink);
 }
 
 function entriesBytes(entries: readonly Entry[]): number {

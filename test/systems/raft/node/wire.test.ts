@@ -66,8 +66,8 @@ test('a fingerprint consists of 32-bit integers', () => {
   for (const message of messages) expect(fingerprint(message)).toMatch(/^-?\d+( -?\d+)*$/);
 });
 
-test('the fingerprint of a result shows its index, the length of a text, and whether a comparison succeeded', () => {
-  const results = [[1, 'a'], [2, 'a'], [1, 'ab'], [1, ''], [1, true], [1, false], [1, 7]] as const;
+test('different results have different fingerprints', () => {
+  const results = [[1, 'a'], [2, 'a'], [1, 'b'], [1, ''], [1, true], [1, false], [1, null], [1, 0], [1, 1], [1, 1.5]] as const;
   const fingerprints = results.map(([index, value]) => {
     const words: number[] = [];
     fingerprintResult({ index, value }, { word: (word) => { words.push(word); } });
