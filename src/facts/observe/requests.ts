@@ -38,8 +38,8 @@ export class Requests {
   invoke(client: number, number: number, command: unknown): Asked {
     const asked = this.askedBy(client, number, command);
     (this.open[client] ??= [])[number] = { asked, command };
-    // A session identifies its commands, and the other ways of reading put nothing into the log.
-    if (command !== null && asked.session === 0 && asked.way === 'log') {
+    // Commands of a session are found by their sequence number.
+    if (command !== null && asked.session === 0) {
       note(this.byObject, command, asked);
       if (this.byValue !== null) note(this.byValue, canonicalJson(command), asked);
     }
