@@ -85,7 +85,7 @@ function processorSeconds(): number {
   return (user + system) / 1e6;
 }
 
-/** For the cost of an event. Long after the start, V8 still compiles rare functions in another thread, which does not delay the run. */
+/** Measures the cost of an event. It leaves out V8's compiler, which still works in another thread long after the warm-up. */
 function elapsedSeconds(): number {
   return performance.now() / 1000;
 }

@@ -2,6 +2,6 @@
 export function takeFirst<Item>(items: Item[], matches: (item: Item) => boolean): Item | undefined {
   const place = items.findIndex(matches);
   if (place < 0) return undefined;
-  // In a list of requests, it is usually the oldest one. `shift` is much faster than `splice`.
+  // `shift` is much faster than `splice`.
   return place === 0 ? items.shift() : items.splice(place, 1)[0];
 }

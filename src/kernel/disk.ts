@@ -134,8 +134,8 @@ export class Disk {
       this.releasing.push(pending);
       return undefined;
     }
+    // Most syncs have a single write. For the first `push` to an empty list, V8 would allocate space for 17.
     if (length === this.runningLength) this.running.push(pending);
-    // The first `push` to an empty list would reserve space for 17 writes.
     else if (this.waiting.length === 0) this.waiting = [pending];
     else this.waiting.push(pending);
     return this.next(nowUs);

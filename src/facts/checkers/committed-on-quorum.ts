@@ -13,9 +13,9 @@ import type { CheckContext, Checker } from '../checker.ts';
 import type { JournalView, NodeView } from '../views.ts';
 
 export function committedOnQuorum({ ghosts, report }: CheckContext): Checker {
-  /** In the order of their first start. */
+  /** All nodes that have started. */
   const nodes = new Set<NodeView>();
-  /** By node. */
+  /** Their journals, by the ID of the node. */
   const journals: (JournalView | undefined)[] = [];
   const refused = new Set<NodeId>();
   /** What last passed the check. Until a disk loses something, lower indexes need no check. */

@@ -67,7 +67,7 @@ export class KeyValueStore {
 
   private append(key: string, value: Value): null {
     const slot = this.slots.get(key);
-    const more = typeof value === 'string' ? value : String(value);
+    const more = String(value);
     if (slot === undefined) return this.put(key, more);
     if (typeof slot.value === 'number') return this.put(key, String(slot.value) + more);
     return this.set(key, slot.value + more, extendTextHash(slot.valueHash, more));

@@ -52,6 +52,7 @@ export class Log {
   slice(from: LogIndex, count: number): readonly Entry[] {
     assert(from > this.baseIndex, 'a slice of the log starts behind what was compacted', from, this.baseIndex);
     if (from > this.lastIndex || count === 0) return noEntries;
+    // Most batches have one entry, and `slice` is slow for so few.
     if (count === 1) return [this.entryAt(from)];
     const start = from - this.baseIndex - 1;
     return this.entries.slice(start, start + count);

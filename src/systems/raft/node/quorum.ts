@@ -20,37 +20,37 @@ export function isQuorum(rules: Rules, { voterSets }: Adopted, nodes: readonly N
   return true;
 }
 
-/** What nodes reach: an index of the log, or a round of heartbeats. */
-type Measure = 'matchIndex' | 'round';
+/** The fields of `Progress` in which a leader waits for a quorum. */
+type Field = 'matchIndex' | 'round';
 
 /**
  * The highest number above `above` that a quorum has reached, or 0. `own` is the leader's own number, which
  * counts if the leader is a voter.
  */
-export function quorumReached(rules: Rules, state: RaftState, measure: Measure, own: number, above: number): number {
+export function quorumReached(rules: Rules, state: RaftState, field: Field, own: number, above: number): number {
   let ahead = own > above ? 1 : 0;
-  for (const follower of state.progress) if (reached(follower, measure) > above) ahead++;
+  for (const follower of state.progress) if (reached(follower, field) > above) ahead++;
   let lowest = Infinity;
   for (const voters of state.adopted.voterSets) {
     const quorum = rules.quorum(voters.length);
     // A shortcut: after most replies, too few nodes are ahead for any quorum.
     if (ahead < quorum) return 0;
-    const agreed = rules.agreedIndex(reachedBy(voters, state, measure, own), quorum, above);
+    const agreed = rules.agreedIndex(reachedBy(voters, state, field, own), quorum, above);
     if (agreed < lowest) lowest = agreed;
   }
   return lowest;
 }
 
-function reachedBy(voters: readonly NodeId[], state: RaftState, measure: Measure, own: number): readonly number[] {
+function reachedBy(voters: readonly NodeId[], state: RaftState, field: Field, own: number): readonly number[] {
   return voters.map((voter) => {
     if (voter === state.id) return own;
     const follower = progressOf(state, voter);
-    return follower === undefined ? 0 : reached(follower, measure);
+    return follower === undefined ? 0 : reached(follower, field);
   });
 }
 
-function reached(follower: Progress, measure: Measure): number {
-  return measure === 'round' ? follower.round : follower.matchIndex;
+function reached(follower: Progress, field: Field): number {
+  return field === 'round' ? follower.round : follower.matchIndex;
 }
 
 export function progressOf(state: RaftState, id: NodeId): Progress | undefined {

@@ -12,7 +12,7 @@ export interface Session {
   readonly id: SessionId;
   /** By the log's clock. */
   lastActiveUs: Micros;
-  /** Orders the sessions by their last activity. Several of them can be active at the same time. */
+  /** Orders the sessions by their last activity, even if their `lastActiveUs` is equal. */
   activity: number;
   /** The client has the answers to all operations below this sequence number. */
   unanswered: number;

@@ -61,7 +61,7 @@ export const replicationRules = {
   entriesToAppend(log: Log, request: AppendEntries, conflict: LogIndex): readonly Entry[] {
     const lastKept = conflict === 0 ? log.lastIndex : conflict - 1;
     const held = lastKept - request.prevLogIndex;
-    return held === 0 || request.entries.length === 0 ? request.entries : request.entries.slice(held);
+    return held === 0 ? request.entries : request.entries.slice(held);
   },
 
   /**
