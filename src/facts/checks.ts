@@ -30,7 +30,7 @@ export class Checks {
   private readonly moment: Moment;
   private readonly onViolation: ((violation: Violation) => void) | undefined;
   private readonly checkers = new Map<string, Checker>();
-  /** The checkers that the end of a run waits for. */
+  /** The checkers that have `settled` or `mayProbe`, and so can delay the end of a run. */
   private waiting: Checker[] = [];
   private readonly gauges: readonly Gauge[];
   private readonly stream: FactStream;
@@ -66,9 +66,7 @@ export class Checks {
 
   /** How often this run has reached each goal. Those that it has not reached are missing. */
   get reached(): ReadonlyMap<string, number> {
-    const reached = new Map<string, number>();
-    this.counts.forEach(({ times }, goal) => reached.set(goal, times));
-    return reached;
+    return new Map([...this.counts].map(([goal, { times }]) => [goal, times]));
   }
 
   /** Tells all later facts to `listener` too. */
