@@ -5,7 +5,7 @@
  */
 import type { Moment } from '../kernel/observer.ts';
 import type { CheckContext, Checker, Report, Unknown, Violation } from './checker.ts';
-import { FactStream } from './fact-stream.ts';
+import { FactStream, type Member } from './fact-stream.ts';
 import { Facts } from './facts.ts';
 import { Ghosts } from './ghosts.ts';
 import type { GoalGroup } from './goal-group.ts';
@@ -43,7 +43,7 @@ export class Checks {
     this.ghosts = ghosts;
     this.facts = facts;
     // The ghosts learn each fact before the checkers, which rely on that.
-    const listeners: [owner: string, listener: Partial<Facts>][] = [['ghosts', ghosts.listener]];
+    const listeners: Member[] = [['ghosts', ghosts]];
     const reach = (goal: string): void => { (this.counts.get(goal) ?? this.startCount(goal)).times++; };
     for (const { names, watch } of goals) {
       listeners.push([`goal ${names[0]} or a related one`, watch(reach, ghosts)]);
@@ -53,8 +53,9 @@ export class Checks {
     // Checkers come last, because some runs have more of them. A listener is called faster if it has the same place in each run.
     const report: Report = (finding) => this.violated(finding);
     const giveUp = ({ name }: Checker, reason: string): void => this.giveUp(name, reason);
+    const context = { moment, ghosts, report, giveUp };
     for (const create of checkers) {
-      const checker = create({ moment, ghosts, report, giveUp });
+      const checker = create(context);
       this.checkers.set(checker.name, checker);
       if (checker.settled !== undefined || checker.mayProbe !== undefined) this.waiting.push(checker);
       listeners.push([checker.name, checker]);

@@ -6,12 +6,13 @@
  * checkers does not matter, and the second fact is reported as the violation. There are three exceptions:
  * `leaderTerm` can fall, `snapshotOf` can rise, and `forgetLost` removes prefixes.
  */
+import { at } from '../base/assert.ts';
 import type { Moment } from '../kernel/observer.ts';
 import type { NodeId } from '../protocol.ts';
 import { BySession } from './by-session.ts';
 import type { Facts } from './facts.ts';
 import { NodeBits } from './node-bits.ts';
-import type { Asked, ConfigurationView, LogView, NodeView } from './views.ts';
+import type { Asked, ConfigurationView, JournalView, LogView, NodeView } from './views.ts';
 
 /** A log prefix that some node has had. It is identified by its last entry. */
 interface Prefix {
@@ -53,7 +54,7 @@ interface Placed {
   readonly prefixHash: number;
 }
 
-export class Ghosts {
+export class Ghosts implements Partial<Facts> {
   /**
    * All prefixes that any log has had, by the index of their last entry. Those of the same index form a
    * linked list, oldest first.
@@ -183,9 +184,11 @@ export class Ghosts {
 
   /** The configuration that is valid at a committed index. */
   configurationAt(index: number): ConfigurationView | undefined {
-    const newest = this.configuration;
-    if (newest !== undefined && newest.index <= index) return newest;
-    return this.committedOnes.findLast((configuration) => configuration.index <= index);
+    for (let i = this.committedOnes.length - 1; i >= 0; i--) {
+      const configuration = at(this.committedOnes, i);
+      if (configuration.index <= index) return configuration;
+    }
+    return undefined;
   }
 
   /** The log index at which a command of a session first took effect. */
@@ -201,48 +204,59 @@ export class Ghosts {
     return this.highestLeaderTerm;
   }
 
-  readonly listener: Partial<Facts> = {
-    onCluster: (initial) => {
-      if (this.committedOnes.length === 0) this.committedOnes.push(initial);
-    },
-    onBoot: (node) => this.noteBoot(node),
-    onCrash: (node) => this.noteNotLeader(node),
-    onRetired: (node) => this.noteNotLeader(node),
-    onRole: (node) => {
-      if (node.role !== 'leader') this.noteNotLeader(node);
-    },
-    onLeader: (node, votes, _journal, resumes = false) => {
-      if (resumes) this.forgetLost(node);
-      if (votes.includes(node.id)) this.noteVote(node.id, node.currentTerm, node.id);
-      this.noteLeader(node);
-    },
-    onVoteCounted: ({ id, currentTerm }, voter) => {
-      if (voter === id) this.noteVote(id, currentTerm, id);
-    },
-    onAppend: (_node, index, term, prefixHash) => {
-      this.prefix(index, term, prefixHash);
-    },
-    onConfigurationEntry: (_node, entry, prefixHash) => this.noteConfigurationEntry(entry, prefixHash),
-    onConfiguration: (node) => this.noteAdopted(node),
-    onCommit: (node, previous) => this.noteCommit(node, previous),
-    onApply: (_node, index, commandHash, stateHash) => {
-      this.applications[index] ??= { commandHash, stateHash, event: this.moment.event };
-    },
-    onEffect: (_node, index, asked, tookEffect) => {
-      if (tookEffect && asked.session > 0 && this.effectOf(asked) === undefined) this.effects.set(asked, index);
-    },
-    onDurableEntry: (id, index, term, prefixHash) => {
-      const prefix = this.prefix(index, term, prefixHash);
-      prefix.holders = this.bits.with(prefix.holders, id);
-    },
-    onDurableSnapshot: (id, index) => {
-      this.snapshotOf[id] = Math.max(index, this.snapshotOf[id] ?? 0);
-    },
-    onGrantLeft: ({ id }, term, candidate) => this.noteVote(id, term, candidate),
-  };
+  onCluster(initial: ConfigurationView): void {
+    if (this.committedOnes.length === 0) this.committedOnes.push(initial);
+  }
+
+  onCrash(node: NodeView): void {
+    this.noteNotLeader(node);
+  }
+
+  onRetired(node: NodeView): void {
+    this.noteNotLeader(node);
+  }
+
+  onRole(node: NodeView): void {
+    if (node.role !== 'leader') this.noteNotLeader(node);
+  }
+
+  onLeader(node: NodeView, votes: readonly NodeId[], _journal: JournalView, resumes = false): void {
+    if (resumes) this.forgetLost(node);
+    if (votes.includes(node.id)) this.noteVote(node.id, node.currentTerm, node.id);
+    this.noteLeader(node);
+  }
+
+  onVoteCounted({ id, currentTerm }: NodeView, voter: NodeId): void {
+    if (voter === id) this.noteVote(id, currentTerm, id);
+  }
+
+  onGrantLeft({ id }: NodeView, term: number, candidate: NodeId): void {
+    this.noteVote(id, term, candidate);
+  }
+
+  onAppend(_node: NodeView, index: number, term: number, prefixHash: number): void {
+    this.prefix(index, term, prefixHash);
+  }
+
+  onApply(_node: NodeView, index: number, commandHash: number, stateHash: number): void {
+    this.applications[index] ??= { commandHash, stateHash, event: this.moment.event };
+  }
+
+  onEffect(_node: NodeView, index: number, asked: Asked, tookEffect: boolean): void {
+    if (tookEffect && asked.session > 0 && this.effectOf(asked) === undefined) this.effects.set(asked, index);
+  }
+
+  onDurableEntry(id: NodeId, index: number, term: number, prefixHash: number): void {
+    const prefix = this.prefix(index, term, prefixHash);
+    prefix.holders = this.bits.with(prefix.holders, id);
+  }
+
+  onDurableSnapshot(id: NodeId, index: number): void {
+    this.snapshotOf[id] = Math.max(index, this.snapshotOf[id] ?? 0);
+  }
 
   /** If a node starts the run with a snapshot, the entries that it replaces are regarded as committed. */
-  private noteBoot(node: NodeView): void {
+  onBoot(node: NodeView): void {
     const { life, log, currentTerm, configuration } = node;
     this.nodes.add(node);
     const base = log.firstIndex - 1;
@@ -253,7 +267,7 @@ export class Ghosts {
     if (configuration.index <= base) this.commitConfiguration(configuration);
   }
 
-  private noteConfigurationEntry(configuration: ConfigurationView, prefixHash: number): void {
+  onConfigurationEntry(_node: NodeView, configuration: ConfigurationView, prefixHash: number): void {
     const placed = this.placed.get(configuration.index);
     const added = { configuration, prefixHash };
     if (placed === undefined) this.placed.set(configuration.index, [added]);
@@ -261,15 +275,16 @@ export class Ghosts {
   }
 
   /** If the log does not show configurations, they become known when a node adopts them, which can be after their commit. */
-  private noteAdopted({ configuration, log }: NodeView): void {
+  onConfiguration(node: NodeView): void {
+    const { configuration, log } = node;
     const { index } = configuration;
     if (index <= (this.configuration?.index ?? 0) || index < log.firstIndex - 1 || index > log.lastIndex) return;
     const prefixHash = log.prefixHashAt(index);
-    this.noteConfigurationEntry(configuration, prefixHash);
+    this.onConfigurationEntry(node, configuration, prefixHash);
     if (this.commits[index]?.prefixHash === prefixHash) this.commitConfiguration(configuration);
   }
 
-  private noteCommit(node: NodeView, previous: number): void {
+  onCommit(node: NodeView, previous: number): void {
     const { log, currentTerm } = node;
     const last = Math.min(node.commitIndex, log.lastIndex);
     const first = Math.max(Math.min(previous, this.committedIndex), log.firstIndex - 1) + 1;

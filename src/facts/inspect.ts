@@ -5,37 +5,37 @@
 import type { Moment, Observer } from '../kernel/observer.ts';
 import type { Micros } from '../protocol.ts';
 import type { CheckContext, Checker, CheckerClass, Unknown, Violation } from './checker.ts';
-import { answersAfterHeal } from './checkers/answers-after-heal.ts';
-import { changesTakeEffect } from './checkers/changes-take-effect.ts';
-import { commitIsJustified } from './checkers/commit-is-justified.ts';
-import { committedIsForEver } from './checkers/committed-is-for-ever.ts';
-import { committedOnQuorum } from './checkers/committed-on-quorum.ts';
-import { configurationRules } from './checkers/configuration-rules.ts';
-import { definiteAnswers } from './checkers/definite-answers.ts';
-import { electionSafety } from './checkers/election-safety.ts';
-import { exactlyOnce } from './checkers/exactly-once.ts';
-import { indexOrder } from './checkers/index-order.ts';
-import { leaderAppendOnly } from './checkers/leader-append-only.ts';
-import { leaderCompleteness } from './checkers/leader-completeness.ts';
-import { leadershipTransfer } from './checkers/leadership-transfer.ts';
-import { linearizability } from './checkers/linearizability.ts';
-import { linearizabilityOnline } from './checkers/linearizability-online.ts';
-import { livenessAfterHeal } from './checkers/liveness-after-heal.ts';
-import { livenessUnderPartitions } from './checkers/liveness-under-partitions.ts';
-import { logMatching } from './checkers/log-matching.ts';
-import { monotonicLogTerms } from './checkers/monotonic-log-terms.ts';
-import { noAcknowledgedWriteLost } from './checkers/no-acknowledged-write-lost.ts';
-import { oneVotePerTerm } from './checkers/one-vote-per-term.ts';
-import { persistBeforeSend } from './checkers/persist-before-send.ts';
-import { readIndexes } from './checkers/read-indexes.ts';
-import { replicationProgress } from './checkers/replication-progress.ts';
-import { requestsAreAnswered } from './checkers/requests-are-answered.ts';
-import { roleChanges } from './checkers/role-changes.ts';
-import { sessionOrder } from './checkers/session-order.ts';
-import { standsForElection } from './checkers/stands-for-election.ts';
-import { startsAfterACrash } from './checkers/starts-after-a-crash.ts';
-import { stateMachineSafety } from './checkers/state-machine-safety.ts';
-import { transfersSucceed } from './checkers/transfers-succeed.ts';
+import { AnswersAfterHeal } from './checkers/answers-after-heal.ts';
+import { ChangesTakeEffect } from './checkers/changes-take-effect.ts';
+import { CommitIsJustified } from './checkers/commit-is-justified.ts';
+import { CommittedIsForEver } from './checkers/committed-is-for-ever.ts';
+import { CommittedOnQuorum } from './checkers/committed-on-quorum.ts';
+import { ConfigurationRules } from './checkers/configuration-rules.ts';
+import { DefiniteAnswers } from './checkers/definite-answers.ts';
+import { ElectionSafety } from './checkers/election-safety.ts';
+import { ExactlyOnce } from './checkers/exactly-once.ts';
+import { IndexOrder } from './checkers/index-order.ts';
+import { LeaderAppendOnly } from './checkers/leader-append-only.ts';
+import { LeaderCompleteness } from './checkers/leader-completeness.ts';
+import { LeadershipTransfer } from './checkers/leadership-transfer.ts';
+import { Linearizability } from './checkers/linearizability.ts';
+import { LinearizabilityOnline } from './checkers/linearizability-online.ts';
+import { LivenessAfterHeal } from './checkers/liveness-after-heal.ts';
+import { LivenessUnderPartitions } from './checkers/liveness-under-partitions.ts';
+import { LogMatching } from './checkers/log-matching.ts';
+import { MonotonicLogTerms } from './checkers/monotonic-log-terms.ts';
+import { NoAcknowledgedWriteLost } from './checkers/no-acknowledged-write-lost.ts';
+import { OneVotePerTerm } from './checkers/one-vote-per-term.ts';
+import { PersistBeforeSend } from './checkers/persist-before-send.ts';
+import { ReadIndexes } from './checkers/read-indexes.ts';
+import { ReplicationProgress } from './checkers/replication-progress.ts';
+import { RequestsAreAnswered } from './checkers/requests-are-answered.ts';
+import { RoleChanges } from './checkers/role-changes.ts';
+import { SessionOrder } from './checkers/session-order.ts';
+import { StandsForElection } from './checkers/stands-for-election.ts';
+import { StartsAfterACrash } from './checkers/starts-after-a-crash.ts';
+import { StateMachineSafety } from './checkers/state-machine-safety.ts';
+import { TransfersSucceed } from './checkers/transfers-succeed.ts';
 import { Checks } from './checks.ts';
 import type { NodeContract, StatePart } from './contract.ts';
 import type { Facts } from './facts.ts';
@@ -113,42 +113,42 @@ const IDLE_TIMEOUTS = 2.5;
 const UNANSWERED_TIMEOUTS = 8;
 
 const CHECKERS: readonly CheckerEntry[] = [
-  { create: electionSafety, needs: [] },
-  { create: oneVotePerTerm, needs: ['votes', 'messages'] },
-  { create: persistBeforeSend, needs: ['votes', 'records', 'messages'] },
-  { create: logMatching, needs: [] },
-  { create: leaderAppendOnly, needs: [] },
-  { create: monotonicLogTerms, needs: [] },
-  { create: commitIsJustified, needs: ['records'] },
-  { create: committedIsForEver, needs: [] },
-  { create: leaderCompleteness, needs: [] },
-  { create: replicationProgress, needs: ['progress', 'records'] },
-  { create: stateMachineSafety, needs: [] },
-  { create: indexOrder, needs: [] },
+  { create: (context) => new ElectionSafety(context), needs: [] },
+  { create: (context) => new OneVotePerTerm(context), needs: ['votes', 'messages'] },
+  { create: (context) => new PersistBeforeSend(context), needs: ['votes', 'records', 'messages'] },
+  { create: (context) => new LogMatching(context), needs: [] },
+  { create: (context) => new LeaderAppendOnly(context), needs: [] },
+  { create: (context) => new MonotonicLogTerms(context), needs: [] },
+  { create: (context) => new CommitIsJustified(context), needs: ['records'] },
+  { create: (context) => new CommittedIsForEver(context), needs: [] },
+  { create: (context) => new LeaderCompleteness(context), needs: [] },
+  { create: (context) => new ReplicationProgress(context), needs: ['progress', 'records'] },
+  { create: (context) => new StateMachineSafety(context), needs: [] },
+  { create: (context) => new IndexOrder(context), needs: [] },
   {
-    create: (context, _timing, { logsConfigurations = true }) => noAcknowledgedWriteLost(context, logsConfigurations),
+    create: (context, _timing, { logsConfigurations = true }) => new NoAcknowledgedWriteLost(context, logsConfigurations),
     needs: ['requests'],
   },
-  { create: committedOnQuorum, needs: ['records'] },
-  { create: configurationRules, needs: ['configuration', 'configurationEntries'] },
-  { create: linearizabilityOnline, needs: ['requests'] },
-  { create: readIndexes, needs: ['requests', 'readIndexes'] },
-  { create: exactlyOnce, needs: ['requests'] },
-  { create: sessionOrder, needs: ['requests'] },
-  { create: definiteAnswers, needs: ['requests'] },
-  { create: leadershipTransfer, needs: ['messages'] },
-  { create: linearizability, needs: ['requests'] },
+  { create: (context) => new CommittedOnQuorum(context), needs: ['records'] },
+  { create: (context) => new ConfigurationRules(context), needs: ['configuration', 'configurationEntries'] },
+  { create: (context) => new LinearizabilityOnline(context), needs: ['requests'] },
+  { create: (context) => new ReadIndexes(context), needs: ['requests', 'readIndexes'] },
+  { create: (context) => new ExactlyOnce(context), needs: ['requests'] },
+  { create: (context) => new SessionOrder(context), needs: ['requests'] },
+  { create: (context) => new DefiniteAnswers(context), needs: ['requests'] },
+  { create: (context) => new LeadershipTransfer(context), needs: ['messages'] },
+  { create: (context) => new Linearizability(context), needs: ['requests'] },
   {
-    create: (context, { checkQuorum, electionTimeoutMaxUs }) => roleChanges(context, checkQuorum ? electionTimeoutMaxUs : null),
+    create: (context, { checkQuorum, electionTimeoutMaxUs }) => new RoleChanges(context, checkQuorum ? electionTimeoutMaxUs : null),
     needs: ['progress', 'messages'],
   },
-  { create: (context, { heartbeatUs }) => livenessAfterHeal(context, STABLE_HEARTBEATS * heartbeatUs), needs: ['requests'] },
-  { create: (context, { electionTimeoutMaxUs }) => standsForElection(context, IDLE_TIMEOUTS * electionTimeoutMaxUs), needs: [] },
-  { create: (context, { electionTimeoutMaxUs }) => requestsAreAnswered(context, UNANSWERED_TIMEOUTS * electionTimeoutMaxUs), needs: ['requests'] },
-  { create: (context, { electionTimeoutMinUs }) => transfersSucceed(context, electionTimeoutMinUs), needs: ['requests'] },
-  { create: changesTakeEffect, needs: ['requests'] },
-  { create: startsAfterACrash, needs: [] },
-  { create: (context, { electionTimeoutMaxUs }) => answersAfterHeal(context, UNANSWERED_TIMEOUTS * electionTimeoutMaxUs), needs: ['requests'] },
+  { create: (context, { heartbeatUs }) => new LivenessAfterHeal(context, STABLE_HEARTBEATS * heartbeatUs), needs: ['requests'] },
+  { create: (context, { electionTimeoutMaxUs }) => new StandsForElection(context, IDLE_TIMEOUTS * electionTimeoutMaxUs), needs: [] },
+  { create: (context, { electionTimeoutMaxUs }) => new RequestsAreAnswered(context, UNANSWERED_TIMEOUTS * electionTimeoutMaxUs), needs: ['requests'] },
+  { create: (context, { electionTimeoutMinUs }) => new TransfersSucceed(context, electionTimeoutMinUs), needs: ['requests'] },
+  { create: (context) => new ChangesTakeEffect(context), needs: ['requests'] },
+  { create: (context) => new StartsAfterACrash(context), needs: [] },
+  { create: (context, { electionTimeoutMaxUs }) => new AnswersAfterHeal(context, UNANSWERED_TIMEOUTS * electionTimeoutMaxUs), needs: ['requests'] },
 ];
 
 /** Leaders that can't reach a majority must step down for this one. */
@@ -157,7 +157,7 @@ const WITH_CHECK_QUORUM: CheckerEntry = {
     const spanUs = (preVote ? LONG_SPAN : LONGER_SPAN) * electionTimeoutMaxUs;
     // No follower times out before this, even if its clock runs a fifth too fast.
     const lateUs = Math.floor((electionTimeoutMinUs * 4) / 5);
-    return livenessUnderPartitions(context, spanUs, lateUs, preVote ? leaderWithinUs : undefined);
+    return new LivenessUnderPartitions(context, spanUs, lateUs, preVote ? leaderWithinUs : undefined);
   },
   needs: [],
 };

@@ -10,11 +10,13 @@ import type { Facts } from './facts.ts';
 /** Any function of a listener. The parameters are `never` because the facts have different ones. */
 export type Hear = (a: never, b: never, c: never, d: never, e: never) => void;
 
-/** The listeners of a fact. A listener that was removed leaves `undefined`, so that the others keep their places. */
-type Listeners = readonly (Hear | undefined)[];
+export type Listener = { readonly [fact in keyof Facts]?: Hear };
 
-/** `onThrow` gets the place of a listener that has thrown. The later listeners still get the fact. */
-export type MakeTeller = (listeners: Listeners, onThrow: (place: number, error: unknown) => void) => Hear;
+/** Called if a listener has thrown. The later listeners still get the fact. */
+export type OnThrow = (listener: Listener, error: unknown) => void;
+
+/** The teller skips `undefined`. Later changes of `listeners` do not affect it. */
+export type MakeTeller = (listeners: readonly (Listener | undefined)[], onThrow: OnThrow) => Hear;
 
 /** By fact. All runs share them. */
 const makers = new Map<string, { readonly places: number; readonly make: MakeTeller }>();
@@ -24,17 +26,19 @@ let isForbidden = false;
 export function tellerMakerOf(fact: keyof Facts, places: number): MakeTeller {
   const known = makers.get(fact);
   if (known !== undefined && known.places >= places) return known.make;
-  const make = isForbidden ? looping : generated(fact, places);
+  const make = isForbidden ? looping(fact) : generated(fact, places);
   makers.set(fact, { places, make });
   return make;
 }
 
 function generated(fact: keyof Facts, places: number): MakeTeller {
-  const names = Array.from({ length: places }, (_, place) => `hear${place}`);
+  const names = Array.from({ length: places }, (_, place) => `listener${place}`);
+  const calls = names.map((name) =>
+    `try { if (${name} !== undefined) ${name}.${fact}(a, b, c, d, e); } catch (error) { onThrow(${name}, error); }`);
   const source = `
-    ${names.map((name, place) => `const ${name} = listeners[${place}];`).join('\n')}
+    ${names.map((name, place) => `var ${name} = listeners[${place}];`).join('\n')}
     return function ${fact}(a, b, c, d, e) {
-      ${names.map((name, place) => `try { ${name}?.(a, b, c, d, e); } catch (error) { onThrow(${place}, error); }`).join('\n')}
+      ${calls.join('\n')}
     };`;
   try {
     // eslint-disable-next-line no-restricted-globals, @typescript-eslint/no-implied-eval, @typescript-eslint/no-unsafe-type-assertion -- The source contains no text of a user or a case.
@@ -42,16 +46,21 @@ function generated(fact: keyof Facts, places: number): MakeTeller {
   } catch (error) {
     if (!(error instanceof EvalError)) throw error;
     isForbidden = true;
-    return looping;
+    return looping(fact);
   }
 }
 
-export const looping: MakeTeller = (listeners, onThrow) => (a, b, c, d, e) => {
-  for (let place = 0; place < listeners.length; place++) {
-    try {
-      listeners[place]?.(a, b, c, d, e);
-    } catch (error) {
-      onThrow(place, error);
-    }
-  }
-};
+export function looping(fact: keyof Facts): MakeTeller {
+  return (listeners, onThrow) => {
+    const remaining = listeners.filter((listener) => listener !== undefined);
+    return (a, b, c, d, e) => {
+      for (const listener of remaining) {
+        try {
+          listener[fact]?.(a, b, c, d, e);
+        } catch (error) {
+          onThrow(listener, error);
+        }
+      }
+    };
+  };
+}

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { CheckContext, Checker } from '../../src/facts/checker.ts';
-import { electionSafety } from '../../src/facts/checkers/election-safety.ts';
+import { ElectionSafety } from '../../src/facts/checkers/election-safety.ts';
 import { Checks } from '../../src/facts/checks.ts';
 import { History } from '../support/history.ts';
 
@@ -29,7 +29,7 @@ function throws(): Checker {
 }
 
 test('each checker tells its first violation only, and violations are in the order of events', () => {
-  const history = new History([electionSafety, complains('sleeper')]);
+  const history = new History([ElectionSafety, complains('sleeper')]);
   history.event = 3;
   history.nowUs = 30;
   const a = history.node(1);

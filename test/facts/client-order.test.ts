@@ -1,13 +1,13 @@
 /** What clients see, in the order in which they see it: linearizability online, and session order. */
 import { expect, test } from 'vitest';
-import { linearizabilityOnline } from '../../src/facts/checkers/linearizability-online.ts';
-import { sessionOrder } from '../../src/facts/checkers/session-order.ts';
+import { LinearizabilityOnline } from '../../src/facts/checkers/linearizability-online.ts';
+import { SessionOrder } from '../../src/facts/checkers/session-order.ts';
 import { asks, History } from '../support/history.ts';
 
 const read = { kind: 'read', way: 'readIndex' } as const;
 
 test('operations that overlap may complete in any order', () => {
-  const history = new History([linearizabilityOnline, sessionOrder]);
+  const history = new History([LinearizabilityOnline, SessionOrder]);
   const [one, other] = [asks(), asks({ number: 2 })];
   history.checks.facts.onInvoked(one);
   history.checks.facts.onInvoked(other);
@@ -17,7 +17,7 @@ test('operations that overlap may complete in any order', () => {
 });
 
 test('an operation that was invoked after another had completed is not below it, though a read may be level with it', () => {
-  const history = new History([linearizabilityOnline]);
+  const history = new History([LinearizabilityOnline]);
   const [write, later] = [asks(), asks({ client: 2, ...read })];
   history.checks.facts.onInvoked(write);
   history.checks.facts.onReturned(write, 7, null);
@@ -28,7 +28,7 @@ test('an operation that was invoked after another had completed is not below it,
 
 test.each([['readIndex', 'read', 'read-went-back'], ['lease', 'read', 'read-went-back'], ['log', 'operation', 'effect-before-invocation']] as const)(
   'by way of %s an operation below one that had completed before is found', (way, kind, clause) => {
-    const history = new History([linearizabilityOnline]);
+    const history = new History([LinearizabilityOnline]);
     const [write, later] = [asks(), asks({ client: 2, kind, way })];
     history.checks.facts.onInvoked(write);
     history.checks.facts.onReturned(write, 7, null);
@@ -38,7 +38,7 @@ test.each([['readIndex', 'read', 'read-went-back'], ['lease', 'read', 'read-went
   });
 
 test('stale reads, and what operators ask for, are not linearizable', () => {
-  const history = new History([linearizabilityOnline]);
+  const history = new History([LinearizabilityOnline]);
   const write = asks();
   history.checks.facts.onInvoked(write);
   history.checks.facts.onReturned(write, 7, null);
@@ -50,7 +50,7 @@ test('stale reads, and what operators ask for, are not linearizable', () => {
 });
 
 test('a client that is served below what it knows is found; another client\'s knowledge does not count', () => {
-  const history = new History([sessionOrder]);
+  const history = new History([SessionOrder]);
   const [write, others, own] = [asks(), asks({ client: 2, ...read }), asks({ number: 2, ...read })];
   history.checks.facts.onInvoked(write);
   history.checks.facts.onReturned(write, 7, null);
@@ -64,7 +64,7 @@ test('a client that is served below what it knows is found; another client\'s kn
 
 test('a stale read keeps to what its client has said it had seen', () => {
   for (const [atLeast, clauses] of [[0, []], [6, []], [7, ['went-back-in-time[stale]']]] as const) {
-    const history = new History([sessionOrder]);
+    const history = new History([SessionOrder]);
     const [write, stale] = [asks(), asks({ number: 2, kind: 'read', way: 'stale', atLeast })];
     history.checks.facts.onInvoked(write);
     history.checks.facts.onReturned(write, 7, null);

@@ -1,33 +1,50 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
-import { type Hear, looping, type MakeTeller, tellerMakerOf } from '../../src/facts/tellers.ts';
+import { type Listener, looping, type MakeTeller, type OnThrow, tellerMakerOf } from '../../src/facts/tellers.ts';
 
 type Tell = (...values: readonly unknown[]) => void;
 
 describe.each<[string, (places: number) => MakeTeller]>([
   ['generated code', (places) => tellerMakerOf('onLink', places)],
-  ['a loop', () => looping],
+  ['a loop', () => looping('onLink')],
 ])('a teller with %s', (_kind, makerOf) => {
-  function told(listeners: (log: unknown[]) => readonly (Hear | undefined)[]): readonly unknown[] {
-    const log: unknown[] = [];
-    const all = listeners(log);
-    (makerOf(all.length)(all, (place, error) => log.push([place, String(error)])) as Tell)(1, 2, 3, 4, 5);
-    return log;
+  function tellerOf(listeners: readonly (Listener | undefined)[], onThrow: OnThrow = () => {}): Tell {
+    return makerOf(listeners.length)(listeners, onThrow) as Tell;
   }
 
   test('passes five values to each listener, in their order, and skips those that were removed', () => {
-    expect(told((log) => [(...values) => log.push(values), undefined, (first) => log.push(first)]))
-      .toEqual([[1, 2, 3, 4, 5], 1]);
+    const log: unknown[] = [];
+    tellerOf([{ onLink: (...values) => log.push(values) }, undefined, { onLink: (first) => log.push(first) }])(1, 2, 3, 4, 5);
+    expect(log).toEqual([[1, 2, 3, 4, 5], 1]);
   });
 
-  test('reports the place of a listener that throws, and continues with the next', () => {
-    expect(told((log) => [undefined, () => { throw new Error('broken'); }, () => log.push('next')]))
-      .toEqual([[1, 'Error: broken'], 'next']);
+  test('calls the function as a method of its listener', () => {
+    const listener = { calls: 0, onLink() { this.calls++; } };
+    tellerOf([listener])();
+    expect(listener.calls).toBe(1);
+  });
+
+  test('reports a listener that throws, and continues with the next', () => {
+    const log: unknown[] = [];
+    const broken = { onLink() { throw new Error('broken'); } };
+    tellerOf([undefined, broken, { onLink: () => log.push('next') }], (listener, error) => log.push([listener, String(error)]))();
+    expect(log).toEqual([[broken, 'Error: broken'], 'next']);
+  });
+
+  test('is not affected by later changes of the list', () => {
+    const log: unknown[] = [];
+    const listeners: (Listener | undefined)[] = [{ onLink: () => log.push('first') }];
+    const tell = tellerOf(listeners);
+    listeners.splice(0, 1, undefined, { onLink: () => log.push('added') });
+    tell();
+    expect(log).toEqual(['first']);
   });
 
   test('serves more listeners than earlier runs had, and fewer', () => {
     for (const count of [1, 30, 2]) {
-      expect(told((log) => Array.from({ length: count }, () => () => log.push('heard')))).toHaveLength(count);
+      let calls = 0;
+      tellerOf(Array.from({ length: count }, () => ({ onLink: () => calls++ })))();
+      expect(calls).toBe(count);
     }
   });
 });

@@ -15,6 +15,14 @@ import type {
 
 export type Item = number | readonly [term: number, content: string];
 
+type Create = (context: CheckContext) => Checker;
+type CheckerType = new (context: CheckContext) => Checker;
+
+/** Arrow functions have no prototype. */
+function creatorOf(checker: CheckerType | Create): Create {
+  return Object.hasOwn(checker, 'prototype') ? (context) => new (checker as CheckerType)(context) : checker as Create;
+}
+
 export class FakeLog implements LogView {
   items: Item[];
   /** What was compacted stays here, so that hashes can be told; it must not be asked for. */
@@ -86,8 +94,8 @@ export class History {
   readonly cause = 0;
   private hasBegun = false;
 
-  constructor(checkers: readonly ((context: CheckContext) => Checker)[], goals: readonly GoalGroup[] = []) {
-    this.checks = new Checks({ moment: this, checkers, goals });
+  constructor(checkers: readonly (CheckerType | Create)[], goals: readonly GoalGroup[] = []) {
+    this.checks = new Checks({ moment: this, checkers: checkers.map(creatorOf), goals });
     this.violations = this.checks.violations;
   }
 

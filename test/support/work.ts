@@ -15,7 +15,7 @@ const counts = {
 };
 type Work = typeof counts;
 type Call = (...values: readonly unknown[]) => unknown;
-type Audience = { readonly fact: string; readonly listeners: readonly (Call | undefined)[] };
+type Audience = { readonly fact: string; readonly listeners: readonly (object | undefined)[] };
 
 const observer: Observer = {
   stepped: (_node, _event, effects) => {
@@ -60,9 +60,9 @@ function replaced(prototype: object, method: string, wrap: (original: Call) => C
   return () => { Reflect.set(prototype, method, original); };
 }
 
-function counting(name: keyof Work): (original: Call) => Call {
+function counting(name: keyof Work, amount = 1): (original: Call) => Call {
   return (original) => function counted(this: unknown, ...values) {
-    counts[name]++;
+    counts[name] += amount;
     return original.call(this, ...values);
   };
 }
@@ -71,9 +71,10 @@ function counting(name: keyof Work): (original: Call) => Call {
 function countingFacts(connect: Call): Call {
   return function connectCounted(this: unknown, audience) {
     const { fact, listeners } = audience as Audience;
-    connect.call(this, { ...audience as Audience, listeners: listeners.map((hear) => hear && counting('listener calls')(hear)) });
+    connect.call(this, audience);
     const facts = Reflect.get(this as object, 'facts') as Record<string, Call>;
     const tell = facts[fact];
-    if (tell !== undefined) facts[fact] = counting('facts')(tell);
+    const calls = listeners.filter((listener) => listener !== undefined).length;
+    if (tell !== undefined) facts[fact] = counting('facts')(counting('listener calls', calls)(tell));
   };
 }

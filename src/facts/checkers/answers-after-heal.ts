@@ -3,52 +3,79 @@
  * without looking into any node. A run that did not complete its plan is not judged.
  */
 import { PROBE } from '../../kernel/clients.ts';
-import type { Micros } from '../../protocol.ts';
+import type { Micros, NodeId } from '../../protocol.ts';
 import { type CheckContext, type Checker, known } from '../checker.ts';
-import type { Asked } from '../views.ts';
+import type { Asked, NodeView } from '../views.ts';
 import { Survivors } from './survivors.ts';
 
 /** `limitUs`: how long a client must have waited at least. */
-export function answersAfterHeal({ moment, ghosts, report }: CheckContext, limitUs: Micros): Checker {
-  const survivors = new Survivors();
+export class AnswersAfterHeal implements Checker {
+  readonly name = 'answers-after-heal';
+  readonly class = 'client';
+  private readonly context: CheckContext;
+  private readonly limitUs: Micros;
+  private readonly survivors = new Survivors();
   /** The requests without an answer, the oldest first. */
-  const waiting = new Map<Asked, { readonly event: number; readonly sentUs: Micros }>();
-  let isHealed = false;
+  private readonly waiting = new Map<Asked, { readonly event: number; readonly sentUs: Micros }>();
+  private isHealed = false;
 
-  const ends = (asked: Asked): void => { if (isHealed) waiting.delete(asked); };
+  constructor(context: CheckContext, limitUs: Micros) {
+    this.context = context;
+    this.limitUs = limitUs;
+  }
 
-  const checker: Checker = {
-    name: 'answers-after-heal',
-    class: 'client',
+  onBoot(node: NodeView): void {
+    this.survivors.booted(node);
+  }
 
-    onBoot: (node) => survivors.booted(node),
-    onRetired: ({ id }) => { survivors.gone.add(id); },
-    onRefusedToRun: (id) => { survivors.gone.add(id); },
-    onHeal() {
-      isHealed = true;
-    },
-    onInvoked(asked) {
-      if (isHealed) waiting.set(asked, { event: moment.event, sentUs: moment.nowUs });
-    },
-    onReturned: ends,
-    onFailed: ends,
-    onGivenUp: ends,
-    onEnd(_nodes, calm) {
-      const [first] = waiting;
-      if (!calm || first === undefined || !survivors.canServe(ghosts)) return;
-      const [{ client, kind, way }, { event, sentUs }] = first;
-      if (moment.nowUs - sentUs < limitUs) return;
-      report({
-        checker,
-        clause: 'no-answer',
-        kinds: [way === 'log' ? kind : `${way} ${kind}`],
-        message: `${client === PROBE ? 'The probe' : `Client ${client ?? 'nobody'}`} sent a request after all faults had ended, and repeated it for ${
-          (moment.nowUs - sentUs) / 1000} ms. It got no answer.`,
-        source: 'Raft §5.4.3, §8',
-        involves: known(event),
-        awaitedSince: event,
-      });
-    },
-  };
-  return checker;
+  onRetired({ id }: NodeView): void {
+    this.survivors.gone.add(id);
+  }
+
+  onRefusedToRun(id: NodeId): void {
+    this.survivors.gone.add(id);
+  }
+
+  onHeal(): void {
+    this.isHealed = true;
+  }
+
+  onInvoked(asked: Asked): void {
+    const { moment } = this.context;
+    if (this.isHealed) this.waiting.set(asked, { event: moment.event, sentUs: moment.nowUs });
+  }
+
+  onReturned(asked: Asked): void {
+    this.ends(asked);
+  }
+
+  onFailed(asked: Asked): void {
+    this.ends(asked);
+  }
+
+  onGivenUp(asked: Asked): void {
+    this.ends(asked);
+  }
+
+  onEnd(_nodes: readonly NodeView[], calm: boolean): void {
+    const { moment, ghosts, report } = this.context;
+    const [first] = this.waiting;
+    if (!calm || first === undefined || !this.survivors.canServe(ghosts)) return;
+    const [{ client, kind, way }, { event, sentUs }] = first;
+    if (moment.nowUs - sentUs < this.limitUs) return;
+    report({
+      checker: this,
+      clause: 'no-answer',
+      kinds: [way === 'log' ? kind : `${way} ${kind}`],
+      message: `${client === PROBE ? 'The probe' : `Client ${client ?? 'nobody'}`} sent a request after all faults had ended, and repeated it for ${
+        (moment.nowUs - sentUs) / 1000} ms. It got no answer.`,
+      source: 'Raft §5.4.3, §8',
+      involves: known(event),
+      awaitedSince: event,
+    });
+  }
+
+  private ends(asked: Asked): void {
+    if (this.isHealed) this.waiting.delete(asked);
+  }
 }

@@ -5,30 +5,35 @@
 import { unreachable } from '../../base/assert.ts';
 import type { CheckContext, Checker } from '../checker.ts';
 import { inWords, isMember } from '../quorum.ts';
-import type { ConfigurationView, Wanted } from '../views.ts';
+import type { Asked, ConfigurationView, NodeView, Wanted } from '../views.ts';
 
-export function changesTakeEffect({ ghosts, report }: CheckContext): Checker {
-  const checker: Checker = {
-    name: 'changes-take-effect',
-    class: 'outcome',
+export class ChangesTakeEffect implements Checker {
+  readonly name = 'changes-take-effect';
+  readonly class = 'outcome';
+  private readonly context: CheckContext;
 
-    onAcknowledged({ id, currentTerm, configuration }, position, _isOwn, { wanted }) {
-      if (wanted === null || wanted === undefined) return;
-      if (wanted.type === 'leader') {
-        if (ghosts.leaderOf(currentTerm) === wanted.node) return;
-        const message = `Node ${id} answered that it had transferred its leadership to node ${wanted.node}, `
-          + `but node ${wanted.node} does not lead its term ${currentTerm}.`;
-        report({ checker, clause: 'transfer-not-made', kinds: ['reply'], message, source: 'dissertation §3.10', node: id });
-        return;
-      }
-      // The node may already use a later configuration than the one that it answers for.
-      if (fulfils(configuration, wanted) || fulfils(ghosts.configurationAt(position) ?? configuration, wanted)) return;
-      const learners = configuration.learners.length === 0 ? '' : `, and its learners ${configuration.learners.join(', ')}`;
-      const message = `Node ${id} answered that ${described(wanted)}, but its voters are ${inWords(configuration)}${learners}.`;
-      report({ checker, clause: 'change-not-made', kinds: ['reply'], message, source: 'dissertation §4.1', node: id });
-    },
-  };
-  return checker;
+  constructor(context: CheckContext) {
+    this.context = context;
+  }
+
+  onAcknowledged(
+    { id, currentTerm, configuration }: NodeView, position: number, _isOwn: boolean, { wanted }: Asked,
+  ): void {
+    const { ghosts, report } = this.context;
+    if (wanted === null || wanted === undefined) return;
+    if (wanted.type === 'leader') {
+      if (ghosts.leaderOf(currentTerm) === wanted.node) return;
+      const message = `Node ${id} answered that it had transferred its leadership to node ${wanted.node}, `
+        + `but node ${wanted.node} does not lead its term ${currentTerm}.`;
+      report({ checker: this, clause: 'transfer-not-made', kinds: ['reply'], message, source: 'dissertation §3.10', node: id });
+      return;
+    }
+    // The node may already use a later configuration than the one that it answers for.
+    if (fulfils(configuration, wanted) || fulfils(ghosts.configurationAt(position) ?? configuration, wanted)) return;
+    const learners = configuration.learners.length === 0 ? '' : `, and its learners ${configuration.learners.join(', ')}`;
+    const message = `Node ${id} answered that ${described(wanted)}, but its voters are ${inWords(configuration)}${learners}.`;
+    report({ checker: this, clause: 'change-not-made', kinds: ['reply'], message, source: 'dissertation §4.1', node: id });
+  }
 }
 
 type WantedMembers = Exclude<Wanted, { readonly type: 'leader' }>;

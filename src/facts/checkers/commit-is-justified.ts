@@ -11,50 +11,55 @@ import type { NodeId } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
 import type { ConfigurationView, NodeView } from '../views.ts';
 
-export function commitIsJustified({ ghosts, report }: CheckContext): Checker {
-  const checker: Checker = {
-    name: 'commit-is-justified',
-    class: 'rule',
+export class CommitIsJustified implements Checker {
+  readonly name = 'commit-is-justified';
+  readonly class = 'rule';
+  private readonly context: CheckContext;
 
-    onCommit(node, _previous, asLeader) {
-      const { id, commitIndex, currentTerm, log } = node;
-      if (!asLeader || commitIndex > log.lastIndex) return;
-      const term = log.termAt(commitIndex);
-      if (term !== currentTerm) {
-        report({
-          checker,
-          clause: 'entry-of-older-term',
-          kinds: ['commit'],
-          message: `Node ${id}, the leader of term ${currentTerm}, advanced its commit index to ${commitIndex}, an entry of term ${term}. A leader may commit only entries of its own term by counting replicas.`,
-          source: 'Raft §5.4.2, Fig. 8',
-          node: id,
-        });
-        return;
-      }
-      // If the step also replaced the configuration, a majority in either of the two is enough.
-      if (node.replaced !== null && lackingVoters(node, node.replaced, commitIndex) === null) return;
-      judge(node, node.configuration, commitIndex, 'commit', 'advanced its commit index to');
-    },
+  constructor(context: CheckContext) {
+    this.context = context;
+  }
 
-    /**
-     * A leader that appends a configuration assumes that the previous one is committed. This checks that a
-     * quorum of the previous configuration has had it on disk.
-     */
-    onConfigurationEntry(node, _entry, _prefixHash, previous) {
-      if (node.role !== 'leader' || previous.index < node.log.firstIndex || previous.index > node.commitIndex) return;
-      judge(node, previous, previous.index, 'configuration', 'assumed that the configuration was committed at index');
-    },
-  };
+  onCommit(node: NodeView, _previous: number, asLeader: boolean): void {
+    const { id, commitIndex, currentTerm, log } = node;
+    if (!asLeader || commitIndex > log.lastIndex) return;
+    const term = log.termAt(commitIndex);
+    if (term !== currentTerm) {
+      this.context.report({
+        checker: this,
+        clause: 'entry-of-older-term',
+        kinds: ['commit'],
+        message: `Node ${id}, the leader of term ${currentTerm}, advanced its commit index to ${commitIndex}, an entry of term ${term}. A leader may commit only entries of its own term by counting replicas.`,
+        source: 'Raft §5.4.2, Fig. 8',
+        node: id,
+      });
+      return;
+    }
+    // If the step also replaced the configuration, a majority in either of the two is enough.
+    if (node.replaced !== null && this.lackingVoters(node, node.replaced, commitIndex) === null) return;
+    this.judge(node, node.configuration, commitIndex, 'commit', 'advanced its commit index to');
+  }
 
-  function judge(
+  /**
+   * A leader that appends a configuration assumes that the previous one is committed. This checks that a
+   * quorum of the previous configuration has had it on disk.
+   */
+  onConfigurationEntry(
+    node: NodeView, _entry: ConfigurationView, _prefixHash: number, previous: ConfigurationView,
+  ): void {
+    if (node.role !== 'leader' || previous.index < node.log.firstIndex || previous.index > node.commitIndex) return;
+    this.judge(node, previous, previous.index, 'configuration', 'assumed that the configuration was committed at index');
+  }
+
+  private judge(
     node: NodeView, configuration: ConfigurationView, index: number, kind: string, did: string,
   ): void {
     const { id, currentTerm } = node;
-    const lacking = lackingVoters(node, configuration, index);
+    const lacking = this.lackingVoters(node, configuration, index);
     if (lacking === null) return;
     const { voters, held } = lacking;
-    report({
-      checker,
+    this.context.report({
+      checker: this,
       clause: configuration.oldVoters === null ? 'not-on-a-quorum' : 'not-on-both-quorums',
       kinds: [kind],
       message: `Node ${id}, the leader of term ${currentTerm}, ${did} ${index}, but only ${held} of ${voters.length} voters have ever had that entry, and all entries before it, on disk.`,
@@ -64,16 +69,15 @@ export function commitIsJustified({ ghosts, report }: CheckContext): Checker {
   }
 
   /** Returns a set of voters in which no majority has ever had the log up to `index`, or null if there is none. */
-  function lackingVoters(
+  private lackingVoters(
     { log }: NodeView, configuration: ConfigurationView, index: number,
   ): { readonly voters: readonly NodeId[]; readonly held: number } | null {
     const prefixHash = log.prefixHashAt(index);
     for (const voters of [configuration.voters, configuration.oldVoters]) {
       if (voters === null) continue;
-      const held = ghosts.countHeld(voters, index, prefixHash);
+      const held = this.context.ghosts.countHeld(voters, index, prefixHash);
       if (held * 2 <= voters.length) return { voters, held };
     }
     return null;
   }
-  return checker;
 }

@@ -12,58 +12,65 @@ import type { NodeId } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
 import type { JournalView, NodeView } from '../views.ts';
 
-export function committedOnQuorum({ ghosts, report }: CheckContext): Checker {
+export class CommittedOnQuorum implements Checker {
+  readonly name = 'committed-on-quorum';
+  readonly class = 'outcome';
+  private readonly context: CheckContext;
   /** All nodes that have started. */
-  const nodes = new Set<NodeView>();
+  private readonly nodes = new Set<NodeView>();
   /** Their journals, by the ID of the node. */
-  const journals: (JournalView | undefined)[] = [];
-  const refused = new Set<NodeId>();
+  private readonly journals: (JournalView | undefined)[] = [];
+  private readonly refused = new Set<NodeId>();
   /** What last passed the check. Until a disk loses something, lower indexes need no check. */
-  let sound: { readonly configuration: NodeView['configuration']; readonly index: number } | null = null;
+  private sound: { readonly configuration: NodeView['configuration']; readonly index: number } | null = null;
 
-  const checker: Checker = {
-    name: 'committed-on-quorum',
-    class: 'outcome',
+  constructor(context: CheckContext) {
+    this.context = context;
+  }
 
-    onBoot(node) {
-      nodes.add(node);
-      journals[node.id] = node.journal;
-      refused.delete(node.id);
-      sound = null;
-      judge(node, 'boot');
-    },
-    onRefusedToRun(id) {
-      refused.add(id);
-      sound = null;
-    },
-    onCommit(node) {
-      judge(node, 'commit');
-    },
-    onConfiguration(node) {
-      judge(node, 'configuration');
-    },
-    onDurableCut(_id, fromIndex) {
-      sound = null;
-      for (const node of nodes) if (node.commitIndex >= fromIndex) judge(node, 'cut');
-    },
-  };
+  onBoot(node: NodeView): void {
+    this.nodes.add(node);
+    this.journals[node.id] = node.journal;
+    this.refused.delete(node.id);
+    this.sound = null;
+    this.judge(node, 'boot');
+  }
 
-  function judge({ id, commitIndex, configuration: own }: NodeView, kind: string): void {
+  onRefusedToRun(id: NodeId): void {
+    this.refused.add(id);
+    this.sound = null;
+  }
+
+  onCommit(node: NodeView): void {
+    this.judge(node, 'commit');
+  }
+
+  onConfiguration(node: NodeView): void {
+    this.judge(node, 'configuration');
+  }
+
+  onDurableCut(_id: NodeId, fromIndex: number): void {
+    this.sound = null;
+    for (const node of this.nodes) if (node.commitIndex >= fromIndex) this.judge(node, 'cut');
+  }
+
+  private judge({ id, commitIndex, configuration: own }: NodeView, kind: string): void {
+    const { ghosts, report } = this.context;
     const index = Math.min(commitIndex, ghosts.committedIndex);
     if (index === 0) return;
     // Some systems use a configuration only when they apply it, which can be after the commit.
     const committed = ghosts.configurationAt(index);
     const configuration = committed !== undefined && committed.index > own.index ? committed : own;
-    if (sound !== null && index <= sound.index && isSame(configuration, sound.configuration)) return;
+    if (this.sound !== null && index <= this.sound.index && isSame(configuration, this.sound.configuration)) return;
     const { voters, oldVoters } = configuration;
-    const lacking = countLacking(voters, index);
+    const lacking = this.countLacking(voters, index);
     if (lacking * 2 <= voters.length
-      || (oldVoters !== null && countLacking(oldVoters, index) * 2 <= oldVoters.length)) {
-      sound = { configuration, index };
+      || (oldVoters !== null && this.countLacking(oldVoters, index) * 2 <= oldVoters.length)) {
+      this.sound = { configuration, index };
       return;
     }
     report({
-      checker,
+      checker: this,
       clause: 'quorum-without-committed',
       kinds: [kind],
       message: `Node ${id} knows that the log is committed up to index ${index}, but ${lacking} of the ${voters.length} voters have not stored the log up to that index. They could elect a leader that lacks committed entries.`,
@@ -72,18 +79,19 @@ export function committedOnQuorum({ ghosts, report }: CheckContext): Checker {
     });
   }
 
-  function countLacking(voters: readonly NodeId[], index: number): number {
+  private countLacking(voters: readonly NodeId[], index: number): number {
     let count = 0;
-    for (const voter of voters) if (lacks(voter, index) && !refused.has(voter)) count++;
+    for (const voter of voters) if (this.lacks(voter, index) && !this.refused.has(voter)) count++;
     return count;
   }
 
-  function lacks(voter: NodeId, index: number): boolean {
-    const journal = journals[voter];
+  private lacks(voter: NodeId, index: number): boolean {
+    const { ghosts } = this.context;
+    const journal = this.journals[voter];
     if (journal === undefined) return false;
     // A pending record removes the entry, so the journal no longer shows it, but the disk still has it. The
     // voter counts as having the entry if it has ever had the committed one on disk.
-    if (journal.pendingCut <= index) return !hasEverHeld(voter, index);
+    if (journal.pendingCut <= index) return !this.hasEverHeld(voter, index);
     const { log } = journal;
     if (!ghosts.isIn(log, index)) return true;
     const base = log.firstIndex - 1;
@@ -93,11 +101,11 @@ export function committedOnQuorum({ ghosts, report }: CheckContext): Checker {
     return index >= base || !ghosts.hasHeld(voter, index, ghosts.committed(index)?.prefixHash ?? 0);
   }
 
-  function hasEverHeld(voter: NodeId, index: number): boolean {
+  private hasEverHeld(voter: NodeId, index: number): boolean {
+    const { ghosts } = this.context;
     const committed = ghosts.committed(index);
     return committed === undefined || ghosts.hasHeld(voter, index, committed.prefixHash);
   }
-  return checker;
 }
 
 /** Whether both have the same voters. Their index in the log does not matter. */

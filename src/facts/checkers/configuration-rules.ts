@@ -10,49 +10,53 @@ import type { CheckContext, Checker } from '../checker.ts';
 import { inWords } from '../quorum.ts';
 import type { ConfigurationView, LogView, NodeView } from '../views.ts';
 
-export function configurationRules({ ghosts, report }: CheckContext): Checker {
-  const checker: Checker = {
-    name: 'configuration',
-    class: 'rule',
+export class ConfigurationRules implements Checker {
+  readonly name = 'configuration';
+  readonly class = 'rule';
+  private readonly context: CheckContext;
 
-    onConfiguration(node, _previous, used) {
-      const { id, configuration } = node;
-      if (isSame(configuration, used)) return;
-      tell(node, 'not-the-newest-in-the-log', 'configuration', 'dissertation §4.1',
-        `Node ${id} uses the configuration at index ${used.index} (voters ${inWords(used)}), but the newest one in its log is at index ${
-          configuration.index} (voters ${inWords(configuration)}).`);
-    },
+  constructor(context: CheckContext) {
+    this.context = context;
+  }
 
-    /** Only leaders create configurations, so those that followers append have been checked before. */
-    onConfigurationEntry(node, entry, _prefixHash, previous) {
-      const { id, role, currentTerm, log, commitIndex } = node;
-      if (role !== 'leader') return;
-      const start = `Node ${id}, the leader of term ${currentTerm}, appended a configuration at index ${entry.index}`;
-      if (!isCommitted(node, previous)) {
-        tell(node, 'two-changes-at-once', 'append', 'dissertation §4.1',
-          `${start} although the previous one, at index ${previous.index}, was not committed.`);
-      } else if (!isOfTerm(log, commitIndex, currentTerm)) {
-        tell(node, 'no-entry-of-this-term-committed', 'append', 'erratum to dissertation §4.1, of 2015',
-          `${start} although no entry of its own term was committed yet.`);
-      } else if (!quorumsMeet(previous, entry)) {
-        tell(node, 'quorums-do-not-meet', 'append', 'dissertation §4.1, Fig. 4.3',
-          `${start} with the voters ${inWords(entry)}; before, they were ${inWords(previous)}. A majority of the old voters and a majority of the new ones may have no node in common.`);
-      }
-    },
-  };
+  onConfiguration(node: NodeView, _previous: ConfigurationView, used: ConfigurationView): void {
+    const { id, configuration } = node;
+    if (isSame(configuration, used)) return;
+    this.tell(node, 'not-the-newest-in-the-log', 'configuration', 'dissertation §4.1',
+      `Node ${id} uses the configuration at index ${used.index} (voters ${inWords(used)}), but the newest one in its log is at index ${
+        configuration.index} (voters ${inWords(configuration)}).`);
+  }
+
+  /** Only leaders create configurations, so those that followers append have been checked before. */
+  onConfigurationEntry(
+    node: NodeView, entry: ConfigurationView, _prefixHash: number, previous: ConfigurationView,
+  ): void {
+    const { id, role, currentTerm, log, commitIndex } = node;
+    if (role !== 'leader') return;
+    const start = `Node ${id}, the leader of term ${currentTerm}, appended a configuration at index ${entry.index}`;
+    if (!this.isCommitted(node, previous)) {
+      this.tell(node, 'two-changes-at-once', 'append', 'dissertation §4.1',
+        `${start} although the previous one, at index ${previous.index}, was not committed.`);
+    } else if (!isOfTerm(log, commitIndex, currentTerm)) {
+      this.tell(node, 'no-entry-of-this-term-committed', 'append', 'erratum to dissertation §4.1, of 2015',
+        `${start} although no entry of its own term was committed yet.`);
+    } else if (!quorumsMeet(previous, entry)) {
+      this.tell(node, 'quorums-do-not-meet', 'append', 'dissertation §4.1, Fig. 4.3',
+        `${start} with the voters ${inWords(entry)}; before, they were ${inWords(previous)}. A majority of the old voters and a majority of the new ones may have no node in common.`);
+    }
+  }
 
   /**
    * Whether the leader or any other node has committed this configuration, in the current step at the latest.
    */
-  function isCommitted({ commitIndex, log }: NodeView, { index }: ConfigurationView): boolean {
+  private isCommitted({ commitIndex, log }: NodeView, { index }: ConfigurationView): boolean {
     return index <= commitIndex || index < log.firstIndex
-      || ghosts.committed(index)?.prefixHash === log.prefixHashAt(index);
+      || this.context.ghosts.committed(index)?.prefixHash === log.prefixHashAt(index);
   }
 
-  function tell(node: NodeView, clause: string, kind: string, source: string, message: string): void {
-    report({ checker, clause, kinds: [kind], message, source, node: node.id });
+  private tell(node: NodeView, clause: string, kind: string, source: string, message: string): void {
+    this.context.report({ checker: this, clause, kinds: [kind], message, source, node: node.id });
   }
-  return checker;
 }
 
 function isOfTerm(log: LogView, index: number, term: number): boolean {

@@ -4,36 +4,39 @@
  * Jepsen).
  */
 import type { CheckContext, Checker } from '../checker.ts';
-import type { Asked, ByAsked } from '../views.ts';
+import type { Asked, ByAsked, NodeView } from '../views.ts';
 
-export function definiteAnswers({ report }: CheckContext): Checker {
-  const failed: ByAsked<boolean> = [];
+export class DefiniteAnswers implements Checker {
+  readonly name = 'definite-answers';
+  readonly class = 'outcome';
+  private readonly context: CheckContext;
+  private readonly failed: ByAsked<boolean> = [];
   /** Operations that took effect before their clients got an answer, with their log index. */
-  const effects: ByAsked<number> = [];
+  private readonly effects: ByAsked<number> = [];
 
-  const checker: Checker = {
-    name: 'definite-answers',
-    class: 'outcome',
+  constructor(context: CheckContext) {
+    this.context = context;
+  }
 
-    onEffect(node, index, asked, tookEffect) {
-      if (!tookEffect || asked.client === null) return;
-      if (failed[asked.id] === true) tell(asked, 'took-effect-after-failing', 'apply', index, node.id);
-      else effects[asked.id] = index;
-    },
-    onReturned(asked) {
-      effects[asked.id] = undefined;
-    },
-    onFailed(asked) {
-      failed[asked.id] = true;
-      const index = effects[asked.id];
-      if (index !== undefined) tell(asked, 'failed-after-taking-effect', 'reply', index);
-    },
-  };
+  onEffect(node: NodeView, index: number, asked: Asked, tookEffect: boolean): void {
+    if (!tookEffect || asked.client === null) return;
+    if (this.failed[asked.id] === true) this.tell(asked, 'took-effect-after-failing', 'apply', index, node.id);
+    else this.effects[asked.id] = index;
+  }
 
-  function tell({ client, number }: Asked, clause: string, kind: string, index: number, node?: number): void {
+  onReturned(asked: Asked): void {
+    this.effects[asked.id] = undefined;
+  }
+
+  onFailed(asked: Asked): void {
+    this.failed[asked.id] = true;
+    const index = this.effects[asked.id];
+    if (index !== undefined) this.tell(asked, 'failed-after-taking-effect', 'reply', index);
+  }
+
+  private tell({ client, number }: Asked, clause: string, kind: string, index: number, node?: number): void {
     const message = `Operation ${number} of client ${client ?? 'nobody'} took effect at index ${index}, but its client was told that it had definitely failed.`;
     const source = 'Jepsen: ok, fail and info';
-    report({ checker, clause, kinds: [kind], message, source, ...(node === undefined ? {} : { node }) });
+    this.context.report({ checker: this, clause, kinds: [kind], message, source, ...(node === undefined ? {} : { node }) });
   }
-  return checker;
 }

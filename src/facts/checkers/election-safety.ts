@@ -4,25 +4,29 @@
  * elected.
  */
 import { type CheckContext, type Checker, known } from '../checker.ts';
+import type { NodeView } from '../views.ts';
 
-export function electionSafety({ ghosts, report }: CheckContext): Checker {
-  const checker: Checker = {
-    name: 'election-safety',
-    class: 'outcome',
+export class ElectionSafety implements Checker {
+  readonly name = 'election-safety';
+  readonly class = 'outcome';
+  private readonly context: CheckContext;
 
-    onLeader(node) {
-      const first = ghosts.leaderOf(node.currentTerm);
-      if (first === undefined || first === node.id) return;
-      report({
-        checker,
-        clause: 'two-leaders-in-one-term',
-        kinds: ['becomeLeader'],
-        message: `Node ${node.id} became leader of term ${node.currentTerm}, but node ${first} had already become leader of that term.`,
-        source: 'Raft Fig. 3, Election Safety',
-        node: node.id,
-        involves: known(ghosts.electionOf(node.currentTerm)),
-      });
-    },
-  };
-  return checker;
+  constructor(context: CheckContext) {
+    this.context = context;
+  }
+
+  onLeader(node: NodeView): void {
+    const { ghosts, report } = this.context;
+    const first = ghosts.leaderOf(node.currentTerm);
+    if (first === undefined || first === node.id) return;
+    report({
+      checker: this,
+      clause: 'two-leaders-in-one-term',
+      kinds: ['becomeLeader'],
+      message: `Node ${node.id} became leader of term ${node.currentTerm}, but node ${first} had already become leader of that term.`,
+      source: 'Raft Fig. 3, Election Safety',
+      node: node.id,
+      involves: known(ghosts.electionOf(node.currentTerm)),
+    });
+  }
 }

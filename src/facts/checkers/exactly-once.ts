@@ -5,49 +5,54 @@
  */
 import { BySession } from '../by-session.ts';
 import { type CheckContext, type Checker, known } from '../checker.ts';
-import type { AnsweredValue } from '../views.ts';
+import type { AnsweredValue, Asked, NodeView } from '../views.ts';
 
 const SOURCE = 'Raft §8; dissertation §6.3';
 
-export function exactlyOnce({ ghosts, report }: CheckContext): Checker {
+export class ExactlyOnce implements Checker {
+  readonly name = 'exactly-once';
+  readonly class = 'outcome';
+  private readonly context: CheckContext;
   /** The first answer to each command. */
-  const answers = new BySession<AnsweredValue>();
+  private readonly answers = new BySession<AnsweredValue>();
 
-  const checker: Checker = {
-    name: 'exactly-once',
-    class: 'outcome',
+  constructor(context: CheckContext) {
+    this.context = context;
+  }
 
-    onEffect(node, index, asked, tookEffect) {
-      if (!tookEffect || asked.session === 0) return;
-      const first = ghosts.effectOf(asked);
-      if (first === undefined || first === index) return;
-      report({
-        checker,
-        clause: 'took-effect-twice',
-        kinds: ['apply'],
-        message: `Command ${asked.sequence} of session ${asked.session} took effect at index ${index} on node ${node.id}, but it had already taken effect at index ${first}.`,
-        source: SOURCE,
-        node: node.id,
-        involves: known(ghosts.applied(first)?.event),
-      });
-    },
+  onEffect(node: NodeView, index: number, asked: Asked, tookEffect: boolean): void {
+    const { ghosts, report } = this.context;
+    if (!tookEffect || asked.session === 0) return;
+    const first = ghosts.effectOf(asked);
+    if (first === undefined || first === index) return;
+    report({
+      checker: this,
+      clause: 'took-effect-twice',
+      kinds: ['apply'],
+      message: `Command ${asked.sequence} of session ${asked.session} took effect at index ${index} on node ${node.id}, but it had already taken effect at index ${first}.`,
+      source: SOURCE,
+      node: node.id,
+      involves: known(ghosts.applied(first)?.event),
+    });
+  }
 
-    onAcknowledged(node, position, _isOwn, asked, value) {
-      const { session, sequence } = asked;
-      if (session === 0) return;
-      const effect = ghosts.effectOf(asked);
-      const first = answers.get(asked);
-      if (first === undefined) answers.set(asked, value);
-      if (effect === position && (first === undefined || first === value)) return;
-      const start = `Node ${node.id} answered command ${sequence} of session ${session} with`;
-      const [clause, message] = effect !== position
-        ? ['answered-another-index', `${start} index ${position}, but it ${effect === undefined ? 'never took effect' : `took effect at index ${effect}`}.`]
-        : ['answered-another-value', `${start} a different value than before.`];
-      report({
-        checker, clause, kinds: ['reply'], message, source: SOURCE, node: node.id,
-        involves: known(effect === undefined ? undefined : ghosts.applied(effect)?.event),
-      });
-    },
-  };
-  return checker;
+  onAcknowledged(
+    node: NodeView, position: number, _isOwn: boolean, asked: Asked, value: AnsweredValue,
+  ): void {
+    const { ghosts, report } = this.context;
+    const { session, sequence } = asked;
+    if (session === 0) return;
+    const effect = ghosts.effectOf(asked);
+    const first = this.answers.get(asked);
+    if (first === undefined) this.answers.set(asked, value);
+    if (effect === position && (first === undefined || first === value)) return;
+    const start = `Node ${node.id} answered command ${sequence} of session ${session} with`;
+    const [clause, message] = effect !== position
+      ? ['answered-another-index', `${start} index ${position}, but it ${effect === undefined ? 'never took effect' : `took effect at index ${effect}`}.`]
+      : ['answered-another-value', `${start} a different value than before.`];
+    report({
+      checker: this, clause, kinds: ['reply'], message, source: SOURCE, node: node.id,
+      involves: known(effect === undefined ? undefined : ghosts.applied(effect)?.event),
+    });
+  }
 }

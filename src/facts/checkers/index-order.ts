@@ -6,6 +6,7 @@
  */
 import type { NodeId } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
+import type { NodeView } from '../views.ts';
 
 interface Seen {
   term: number;
@@ -14,60 +15,61 @@ interface Seen {
   snapshot: number;
 }
 
-export function indexOrder({ report }: CheckContext): Checker {
+export class IndexOrder implements Checker {
+  readonly name = 'index-order';
+  readonly class = 'rule';
+  private readonly context: CheckContext;
   /** By node. */
-  const before: (Seen | undefined)[] = [];
+  private readonly before: (Seen | undefined)[] = [];
 
-  const checker: Checker = {
-    name: 'index-order',
-    class: 'rule',
+  constructor(context: CheckContext) {
+    this.context = context;
+  }
 
-    onBoot(node) {
-      const { currentTerm: term, commitIndex: commit, lastApplied: applied } = node;
-      before[node.id] = { term, commit, applied, snapshot: node.snapshot?.index ?? 0 };
-    },
+  onBoot(node: NodeView): void {
+    const { currentTerm: term, commitIndex: commit, lastApplied: applied } = node;
+    this.before[node.id] = { term, commit, applied, snapshot: node.snapshot?.index ?? 0 };
+  }
 
-    onStep(node) {
-      const { id, currentTerm, commitIndex, lastApplied } = node;
-      const { firstIndex, lastIndex } = node.log;
-      const snapshot = node.snapshot?.index ?? 0;
-      const seen = before[id];
-      if (seen !== undefined) {
-        compare(id, seen, currentTerm, commitIndex, lastApplied, snapshot);
-        seen.term = currentTerm;
-        seen.commit = commitIndex;
-        seen.applied = lastApplied;
-        seen.snapshot = snapshot;
-      }
-      if (firstIndex - 1 > snapshot) {
-        tell(id, 'compacted-beyond-snapshot', `has a log that starts at index ${firstIndex}, but its snapshot ends at index ${snapshot}`);
-      }
-      if (snapshot > lastApplied) {
-        tell(id, 'snapshot-beyond-applied', `has a snapshot up to index ${snapshot}, but has applied the log only up to index ${lastApplied}`);
-      }
-      if (lastApplied > commitIndex) {
-        tell(id, 'applied-beyond-commit', `has applied the log up to index ${lastApplied}, beyond its commit index ${commitIndex}`);
-      }
-      if (commitIndex > lastIndex) {
-        tell(id, 'commit-beyond-log', `has commit index ${commitIndex}, but its log ends at index ${lastIndex}`);
-      }
-    },
-  };
+  onStep(node: NodeView): void {
+    const { id, currentTerm, commitIndex, lastApplied } = node;
+    const { firstIndex, lastIndex } = node.log;
+    const snapshot = node.snapshot?.index ?? 0;
+    const seen = this.before[id];
+    if (seen !== undefined) {
+      this.compare(id, seen, currentTerm, commitIndex, lastApplied, snapshot);
+      seen.term = currentTerm;
+      seen.commit = commitIndex;
+      seen.applied = lastApplied;
+      seen.snapshot = snapshot;
+    }
+    if (firstIndex - 1 > snapshot) {
+      this.tell(id, 'compacted-beyond-snapshot', `has a log that starts at index ${firstIndex}, but its snapshot ends at index ${snapshot}`);
+    }
+    if (snapshot > lastApplied) {
+      this.tell(id, 'snapshot-beyond-applied', `has a snapshot up to index ${snapshot}, but has applied the log only up to index ${lastApplied}`);
+    }
+    if (lastApplied > commitIndex) {
+      this.tell(id, 'applied-beyond-commit', `has applied the log up to index ${lastApplied}, beyond its commit index ${commitIndex}`);
+    }
+    if (commitIndex > lastIndex) {
+      this.tell(id, 'commit-beyond-log', `has commit index ${commitIndex}, but its log ends at index ${lastIndex}`);
+    }
+  }
 
-  function compare(
+  private compare(
     id: NodeId, seen: Seen, term: number, commit: number, applied: number, snapshot: number,
   ): void {
-    if (term < seen.term) tell(id, 'term-fell', `went back from term ${seen.term} to ${term}`);
-    if (commit < seen.commit) tell(id, 'commit-fell', `lowered its commit index from ${seen.commit} to ${commit}`);
+    if (term < seen.term) this.tell(id, 'term-fell', `went back from term ${seen.term} to ${term}`);
+    if (commit < seen.commit) this.tell(id, 'commit-fell', `lowered its commit index from ${seen.commit} to ${commit}`);
     if (snapshot < seen.snapshot) {
-      tell(id, 'snapshot-fell', `went back from a snapshot up to index ${seen.snapshot} to one up to index ${snapshot}`);
+      this.tell(id, 'snapshot-fell', `went back from a snapshot up to index ${seen.snapshot} to one up to index ${snapshot}`);
     }
-    if (applied < seen.applied) tell(id, 'applied-fell', `lowered lastApplied from ${seen.applied} to ${applied}`);
+    if (applied < seen.applied) this.tell(id, 'applied-fell', `lowered lastApplied from ${seen.applied} to ${applied}`);
   }
 
-  function tell(node: NodeId, clause: string, what: string): void {
+  private tell(node: NodeId, clause: string, what: string): void {
     const message = `Node ${node} ${what}.`;
-    report({ checker, clause, kinds: ['step'], message, source: 'Raft Fig. 2, §5.3, §7', node });
+    this.context.report({ checker: this, clause, kinds: ['step'], message, source: 'Raft Fig. 2, §5.3, §7', node });
   }
-  return checker;
 }

@@ -7,39 +7,44 @@
 import { type CheckContext, type Checker, known } from '../checker.ts';
 import type { NodeView } from '../views.ts';
 
-export function leaderCompleteness({ ghosts, report }: CheckContext): Checker {
-  const checker: Checker = {
-    name: 'leader-completeness',
-    class: 'outcome',
+export class LeaderCompleteness implements Checker {
+  readonly name = 'leader-completeness';
+  readonly class = 'outcome';
+  private readonly context: CheckContext;
 
-    onLeader(node) {
-      const index = ghosts.committedBelow(node.currentTerm);
-      if (!lacks(node, index)) return;
-      tell(node, index, 'becomeLeader', `Node ${node.id} became leader of term ${node.currentTerm}, but its log`);
-    },
-
-    onCommit(node) {
-      if (node.role !== 'leader') return;
-      const index = Math.min(node.commitIndex, ghosts.committedIndex);
-      for (const leader of ghosts.leaders) {
-        if (leader.currentTerm <= node.currentTerm || !lacks(leader, index)) continue;
-        tell(leader, index, 'commit',
-          `Node ${node.id}, the leader of term ${node.currentTerm}, committed index ${index}, but the log of node ${leader.id
-          }, the leader of term ${leader.currentTerm},`);
-        return;
-      }
-    },
-  };
-
-  function lacks({ log }: NodeView, index: number): boolean {
-    return !ghosts.isIn(log, index);
+  constructor(context: CheckContext) {
+    this.context = context;
   }
 
-  function tell(leader: NodeView, index: number, kind: string, what: string): void {
+  onLeader(node: NodeView): void {
+    const index = this.context.ghosts.committedBelow(node.currentTerm);
+    if (!this.lacks(node, index)) return;
+    this.tell(node, index, 'becomeLeader', `Node ${node.id} became leader of term ${node.currentTerm}, but its log`);
+  }
+
+  onCommit(node: NodeView): void {
+    const { ghosts } = this.context;
+    if (node.role !== 'leader') return;
+    const index = Math.min(node.commitIndex, ghosts.committedIndex);
+    for (const leader of ghosts.leaders) {
+      if (leader.currentTerm <= node.currentTerm || !this.lacks(leader, index)) continue;
+      this.tell(leader, index, 'commit',
+        `Node ${node.id}, the leader of term ${node.currentTerm}, committed index ${index}, but the log of node ${leader.id
+        }, the leader of term ${leader.currentTerm},`);
+      return;
+    }
+  }
+
+  private lacks({ log }: NodeView, index: number): boolean {
+    return !this.context.ghosts.isIn(log, index);
+  }
+
+  private tell(leader: NodeView, index: number, kind: string, what: string): void {
+    const { ghosts, report } = this.context;
     const { term = 0, leaderTerm = 0, event } = ghosts.committed(index) ?? {};
     const inTerm = leaderTerm === term ? '' : ` in term ${leaderTerm}`;
     report({
-      checker,
+      checker: this,
       clause: 'committed-entry-missing',
       kinds: [kind],
       message: `${what} lacks committed entries: the log was committed${inTerm} up to index ${index}, an entry of term ${term}.`,
@@ -48,5 +53,4 @@ export function leaderCompleteness({ ghosts, report }: CheckContext): Checker {
       involves: known(event, ghosts.electionOf(leader.currentTerm)),
     });
   }
-  return checker;
 }

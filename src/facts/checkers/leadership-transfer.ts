@@ -9,7 +9,7 @@
  */
 import type { NodeId } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
-import type { NodeView } from '../views.ts';
+import type { Asked, NodeView, RoleChange } from '../views.ts';
 
 interface Handover {
   readonly target: NodeId;
@@ -21,43 +21,50 @@ interface Handover {
   readonly lastIndex: number;
 }
 
-export function leadershipTransfer({ ghosts, report }: CheckContext): Checker {
-  const nodes = new Map<NodeId, NodeView>();
+export class LeadershipTransfer implements Checker {
+  readonly name = 'leadership-transfer';
+  readonly class = 'outcome';
+  private readonly context: CheckContext;
+  private readonly nodes = new Map<NodeId, NodeView>();
   /** The transfers in progress, by leader. */
-  const underWay = new Map<NodeId, Handover>();
+  private readonly underWay = new Map<NodeId, Handover>();
 
-  const checker: Checker = {
-    name: 'leadership-transfer',
-    class: 'outcome',
+  constructor(context: CheckContext) {
+    this.context = context;
+  }
 
-    onBoot(node) {
-      nodes.set(node.id, node);
-    },
-    onCrash({ id }) {
-      underWay.delete(id);
-    },
-    onTakeOverAsked({ id, currentTerm, log }, target) {
-      underWay.set(id, { target, term: currentTerm, lastIndex: log.lastIndex });
-    },
-    onRefused({ id }, _reason, { kind }) {
-      if (kind === 'transfer') underWay.delete(id);
-    },
-    onRole(node, { fromTerm }) {
-      const handover = underWay.get(node.id);
-      underWay.delete(node.id);
-      if (handover?.term === fromTerm) judge(node, handover);
-    },
-  };
+  onBoot(node: NodeView): void {
+    this.nodes.set(node.id, node);
+  }
+
+  onCrash({ id }: NodeView): void {
+    this.underWay.delete(id);
+  }
+
+  onTakeOverAsked({ id, currentTerm, log }: NodeView, target: NodeId): void {
+    this.underWay.set(id, { target, term: currentTerm, lastIndex: log.lastIndex });
+  }
+
+  onRefused({ id }: NodeView, _reason: string, { kind }: Asked): void {
+    if (kind === 'transfer') this.underWay.delete(id);
+  }
+
+  onRole(node: NodeView, { fromTerm }: RoleChange): void {
+    const handover = this.underWay.get(node.id);
+    this.underWay.delete(node.id);
+    if (handover?.term === fromTerm) this.judge(node, handover);
+  }
 
   /** Checks a transfer after the leader, `node`, has stepped down. */
-  function judge({ id, currentTerm }: NodeView, { target, term, lastIndex }: Handover): void {
-    const heir = nodes.get(target);
+  private judge({ id, currentTerm }: NodeView, { target, term, lastIndex }: Handover): void {
+    const { ghosts, report } = this.context;
+    const heir = this.nodes.get(target);
     if (heir?.up !== true || heir.role !== 'candidate' || heir.currentTerm !== currentTerm) return;
     // Entries that a later leader has committed do not count, because this leader may not know of them.
     const index = Math.min(ghosts.committedBelow(term + 1), lastIndex);
     if (ghosts.isIn(heir.log, index)) return;
     report({
-      checker,
+      checker: this,
       clause: 'lead-given-up-in-vain',
       kinds: ['stepDown'],
       message: `Node ${id}, the leader of term ${term}, gave up its leadership to node ${target}, but node ${target} cannot win the election, because it lacks entries that are committed (up to index ${index}). So term ${currentTerm} starts without a leader.`,
@@ -65,5 +72,4 @@ export function leadershipTransfer({ ghosts, report }: CheckContext): Checker {
       node: id,
     });
   }
-  return checker;
 }

@@ -30,48 +30,54 @@ interface Begun {
   readonly behind: Completed | null;
 }
 
-export function linearizabilityOnline({ moment, report }: CheckContext): Checker {
+export class LinearizabilityOnline implements Checker {
+  readonly name = 'linearizability-online';
+  readonly class = 'outcome';
+  private readonly context: CheckContext;
   /** The completed operation with the highest position so far. */
-  let highest: Completed | null = null;
-  const underWay: ByAsked<Begun> = [];
-  const begun: ByAsked<boolean> = [];
+  private highest: Completed | null = null;
+  private readonly underWay: ByAsked<Begun> = [];
+  private readonly begun: ByAsked<boolean> = [];
 
-  const checker: Checker = {
-    name: 'linearizability-online',
-    class: 'outcome',
+  constructor(context: CheckContext) {
+    this.context = context;
+  }
 
-    /**
-     * If a client repeats a command of a session, the operation started with the first attempt. Once it has
-     * completed, repetitions are not checked again.
-     */
-    onInvoked(asked) {
-      if (!isOrdered(asked) || begun[asked.id] === true) return;
-      if (asked.session > 0) begun[asked.id] = true;
-      underWay[asked.id] = { calledUs: moment.nowUs, event: moment.event, behind: highest };
-    },
-    onFailed(asked) {
-      underWay[asked.id] = undefined;
-    },
-    onReturned(asked, position, value) {
-      const started = underWay[asked.id];
-      if (started === undefined) return;
-      underWay[asked.id] = undefined;
-      const { calledUs, behind } = started;
-      const isHighest = highest === null || position > highest.position;
-      if (!isHighest && (behind === null || position >= behind.position)) return;
-      const completed = { asked, position, value, calledUs, answeredUs: moment.nowUs, event: moment.event };
-      if (isHighest) highest = completed;
-      if (behind !== null && position < behind.position) tell(completed, behind, started.event);
-    },
-  };
+  /**
+   * If a client repeats a command of a session, the operation started with the first attempt. Once it has
+   * completed, repetitions are not checked again.
+   */
+  onInvoked(asked: Asked): void {
+    const { moment } = this.context;
+    if (!isOrdered(asked) || this.begun[asked.id] === true) return;
+    if (asked.session > 0) this.begun[asked.id] = true;
+    this.underWay[asked.id] = { calledUs: moment.nowUs, event: moment.event, behind: this.highest };
+  }
 
-  function tell(completed: Completed, behind: Completed, began: number): void {
+  onFailed(asked: Asked): void {
+    this.underWay[asked.id] = undefined;
+  }
+
+  onReturned(asked: Asked, position: number, value: AnsweredValue): void {
+    const { moment } = this.context;
+    const started = this.underWay[asked.id];
+    if (started === undefined) return;
+    this.underWay[asked.id] = undefined;
+    const { calledUs, behind } = started;
+    const isHighest = this.highest === null || position > this.highest.position;
+    if (!isHighest && (behind === null || position >= behind.position)) return;
+    const completed = { asked, position, value, calledUs, answeredUs: moment.nowUs, event: moment.event };
+    if (isHighest) this.highest = completed;
+    if (behind !== null && position < behind.position) this.tell(completed, behind, started.event);
+  }
+
+  private tell(completed: Completed, behind: Completed, began: number): void {
     const { asked, position } = completed;
     const [clause, what] = asked.kind === 'read' || asked.way !== 'log'
       ? ['read-went-back', `read the state at index ${position}`]
       : ['effect-before-invocation', `took effect at index ${position}`];
-    report({
-      checker,
+    this.context.report({
+      checker: this,
       clause,
       kinds: [asked.way],
       message: `Operation ${asked.number} of client ${asked.client ?? 'nobody'} ${what}, but operation ${behind.asked.number} of client ${behind.asked.client ?? 'nobody'} had completed at index ${behind.position} before it started.`,
@@ -80,7 +86,6 @@ export function linearizabilityOnline({ moment, report }: CheckContext): Checker
       involves: known(behind.event, began),
     });
   }
-  return checker;
 }
 
 const MODEL = valueModel('kv', null);

@@ -23,81 +23,101 @@ interface Lack {
 const UNFINISHED: Lack = { clause: 'operator-waits', what: 'the last request of the operator was not completed' };
 
 /** `stableUs`: how long the roles and terms of all members must stay the same. */
-export function livenessAfterHeal({ moment, ghosts, report }: CheckContext, stableUs: Micros): Checker {
-  const survivors = new Survivors();
-  const { nodes, gone } = survivors;
-  let lastChangeUs = 0;
-  let healedAt = 0;
-  let readSucceeded = false;
-  let writeSucceeded = false;
-  let acknowledged = 0;
-  let reached = false;
+export class LivenessAfterHeal implements Checker {
+  readonly name = 'liveness-after-heal';
+  readonly class = 'outcome';
+  private readonly context: CheckContext;
+  private readonly stableUs: Micros;
+  private readonly survivors = new Survivors();
+  private lastChangeUs = 0;
+  private healedAt = 0;
+  private readSucceeded = false;
+  private writeSucceeded = false;
+  private acknowledged = 0;
+  private reached = false;
 
-  /** Changes of removed nodes do not count, because such nodes may continue to start elections. */
-  const changed = (node: NodeView): void => {
-    if (isMemberNow(node, ghosts)) lastChangeUs = moment.nowUs;
-  };
-
-  const checker: Checker = {
-    name: 'liveness-after-heal',
-    class: 'outcome',
-    onBoot(node) {
-      survivors.booted(node);
-      changed(node);
-    },
-    onCrash: changed,
-    onRetired({ id }) {
-      gone.add(id);
-    },
-    onRefusedToRun(id) {
-      gone.add(id);
-    },
-    onTerm: changed,
-    onRole: changed,
-    onHeal() {
-      healedAt = moment.event;
-      lastChangeUs = moment.nowUs;
-      readSucceeded = false;
-    },
-    onAcknowledged(_node, position) {
-      acknowledged = Math.max(acknowledged, position);
-    },
-    onProbe(kind) {
-      if (kind === 'read') readSucceeded = true;
-      else writeSucceeded = true;
-    },
-    /** This is asked only after all probes have succeeded. They need not include both a read and a write. */
-    settled() {
-      readSucceeded = true;
-      writeSucceeded = true;
-      reached ||= missing() === undefined;
-      return reached;
-    },
-    onEnd(_nodes, calm) {
-      if (!calm || reached) return;
-      // The system is asked whether it has recovered only when the operator has got all answers.
-      const lack = missing() ?? UNFINISHED;
-      // Only removed nodes are shut down, but an operator may have added such a node again. Then the
-      // remaining nodes may be unable to elect a leader.
-      if (!survivors.canServe(ghosts)) return;
-      const message = `The cluster did not recover in time after all faults had ended: ${lack.what}.`;
-      report({ checker, clause: lack.clause, kinds: ['end'], message, source: 'Raft §5.4.3, §9.3', awaitedSince: healedAt });
-    },
-  };
-
-  function missing(): Lack | undefined {
-    if (isLost(ghosts.configuration, gone)) return undefined;
-    const leader = moment.nowUs - lastChangeUs < stableUs ? undefined : soleLeader(nodes, ghosts);
-    if (leader === undefined) return { clause: 'no-stable-leader', what: `no leader was stable for ${stableUs / 1000} ms` };
-    if (!readSucceeded) return { clause: 'read-failed', what: 'a new read did not succeed' };
-    if (!writeSucceeded) return { clause: 'write-failed', what: 'a new write did not succeed' };
-    const unfinished = unfinishedBy(leader, nodes.values(), gone);
-    if (unfinished !== undefined) return unfinished;
-    if (leader.commitIndex >= acknowledged) return undefined;
-    return { clause: 'nodes-differ', what: `the nodes did not commit index ${acknowledged}, which had been acknowledged to a client` };
+  constructor(context: CheckContext, stableUs: Micros) {
+    this.context = context;
+    this.stableUs = stableUs;
   }
 
-  return checker;
+  onBoot(node: NodeView): void {
+    this.survivors.booted(node);
+    this.changed(node);
+  }
+
+  onCrash(node: NodeView): void {
+    this.changed(node);
+  }
+
+  onRetired({ id }: NodeView): void {
+    this.survivors.gone.add(id);
+  }
+
+  onRefusedToRun(id: NodeId): void {
+    this.survivors.gone.add(id);
+  }
+
+  onTerm(node: NodeView): void {
+    this.changed(node);
+  }
+
+  onRole(node: NodeView): void {
+    this.changed(node);
+  }
+
+  onHeal(): void {
+    const { moment } = this.context;
+    this.healedAt = moment.event;
+    this.lastChangeUs = moment.nowUs;
+    this.readSucceeded = false;
+  }
+
+  onAcknowledged(_node: NodeView, position: number): void {
+    this.acknowledged = Math.max(this.acknowledged, position);
+  }
+
+  onProbe(kind: 'read' | 'write'): void {
+    if (kind === 'read') this.readSucceeded = true;
+    else this.writeSucceeded = true;
+  }
+
+  /** This is asked only after all probes have succeeded. They need not include both a read and a write. */
+  settled(): boolean {
+    this.readSucceeded = true;
+    this.writeSucceeded = true;
+    this.reached ||= this.missing() === undefined;
+    return this.reached;
+  }
+
+  onEnd(_nodes: readonly NodeView[], calm: boolean): void {
+    if (!calm || this.reached) return;
+    // The system is asked whether it has recovered only when the operator has got all answers.
+    const lack = this.missing() ?? UNFINISHED;
+    // Only removed nodes are shut down, but an operator may have added such a node again. Then the
+    // remaining nodes may be unable to elect a leader.
+    if (!this.survivors.canServe(this.context.ghosts)) return;
+    const message = `The cluster did not recover in time after all faults had ended: ${lack.what}.`;
+    this.context.report({ checker: this, clause: lack.clause, kinds: ['end'], message, source: 'Raft §5.4.3, §9.3', awaitedSince: this.healedAt });
+  }
+
+  /** Changes of removed nodes do not count, because such nodes may continue to start elections. */
+  private changed(node: NodeView): void {
+    if (isMemberNow(node, this.context.ghosts)) this.lastChangeUs = this.context.moment.nowUs;
+  }
+
+  private missing(): Lack | undefined {
+    const { moment, ghosts } = this.context;
+    if (isLost(ghosts.configuration, this.survivors.gone)) return undefined;
+    const leader = moment.nowUs - this.lastChangeUs < this.stableUs ? undefined : soleLeader(this.survivors.nodes, ghosts);
+    if (leader === undefined) return { clause: 'no-stable-leader', what: `no leader was stable for ${this.stableUs / 1000} ms` };
+    if (!this.readSucceeded) return { clause: 'read-failed', what: 'a new read did not succeed' };
+    if (!this.writeSucceeded) return { clause: 'write-failed', what: 'a new write did not succeed' };
+    const unfinished = unfinishedBy(leader, this.survivors.nodes.values(), this.survivors.gone);
+    if (unfinished !== undefined) return unfinished;
+    if (leader.commitIndex >= this.acknowledged) return undefined;
+    return { clause: 'nodes-differ', what: `the nodes did not commit index ${this.acknowledged}, which had been acknowledged to a client` };
+  }
 }
 
 /** The leader of the highest term of all running members, if it is the only one in that term. */

@@ -15,7 +15,7 @@
  */
 import type { Micros, NodeId } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
-import type { NodeView } from '../views.ts';
+import type { Asked, NodeView, RoleChange } from '../views.ts';
 
 interface Lead {
   /** When the node became leader. */
@@ -34,120 +34,157 @@ const MOST_VOTERS = 10;
  * before a follower may time out. `returnsWithinUs`: if the last leader is in contact with a majority, there must be a leader after this
  * time. It has the newest log, so only a split vote can prevent its election.
  */
-export function livenessUnderPartitions(
-  { moment, ghosts, report }: CheckContext, spanUs: Micros, lateUs: Micros, returnsWithinUs = spanUs,
-): Checker {
-  const nodes = new Map<NodeId, NodeView>();
-  const cut = new Set<number>();
+export class LivenessUnderPartitions implements Checker {
+  readonly name = 'liveness-under-partitions';
+  readonly class = 'outcome';
+  private readonly context: CheckContext;
+  private readonly spanUs: Micros;
+  private readonly lateUs: Micros;
+  private readonly returnsWithinUs: Micros;
+  private readonly nodes = new Map<NodeId, NodeView>();
+  private readonly cut = new Set<number>();
   /** Counts the spans. */
-  let span = 0;
+  private span = 0;
   /** By node: the last span in which it received a message. A script can hold back all messages. */
-  const heardIn: (number | undefined)[] = [];
+  private readonly heardIn: (number | undefined)[] = [];
   /** By node; undefined if it is not a leader. */
-  const leads: (Lead | undefined)[] = [];
-  let sinceUs = 0;
+  private readonly leads: (Lead | undefined)[] = [];
+  private sinceUs = 0;
   /** The event in which the span began, or the one that caused the trouble before it. */
-  let sinceEvent = 0;
-  let leadLostUs = 0;
-  let leadsLost = 0;
-  let lastLeader: NodeView | undefined;
-  let splitVoteUs = 0;
+  private sinceEvent = 0;
+  private leadLostUs = 0;
+  private leadsLost = 0;
+  private lastLeader: NodeView | undefined = undefined;
+  private splitVoteUs = 0;
+
+  constructor(context: CheckContext, spanUs: Micros, lateUs: Micros, returnsWithinUs = spanUs) {
+    this.context = context;
+    this.spanUs = spanUs;
+    this.lateUs = lateUs;
+    this.returnsWithinUs = returnsWithinUs;
+  }
+
+  onLink(from: NodeId, to: NodeId, open: boolean): void {
+    this.beginNow();
+    if (open) this.cut.delete(link(from, to));
+    else this.cut.add(link(from, to));
+  }
+
+  onTrouble(forUs: Micros): void {
+    this.begin(forUs);
+  }
+
+  onHeal(): void {
+    this.beginNow();
+  }
+
+  onBoot(node: NodeView): void {
+    this.nodes.set(node.id, node);
+    this.beginNow();
+  }
+
+  onCrash(): void {
+    this.beginNow();
+  }
+
+  onRetired(): void {
+    this.beginNow();
+  }
+
+  onRefusedToRun(): void {
+    this.beginNow();
+  }
+
+  onConfiguration(): void {
+    this.beginNow();
+  }
+
+  onAsked(_node: NodeView, { kind }: Asked): void {
+    if (kind === 'transfer') this.beginNow();
+  }
+
+  onReceived(from: NodeId, to: NodeId): void {
+    const { moment } = this.context;
+    const lead = this.leads[from];
+    if (lead !== undefined) {
+      // The followers of a new leader have waited for its messages only since its election.
+      if (this.cut.size > 0 && moment.nowUs - (lead.arrivedUs[to] ?? lead.sinceUs) > this.lateUs) this.beginNow();
+      lead.arrivedUs[to] = moment.nowUs;
+    }
+    if (this.cut.size === 0) return;
+    this.heardIn[to] = this.span;
+    this.look();
+  }
+
+  onRole(node: NodeView, { from }: RoleChange): void {
+    const { moment } = this.context;
+    this.leads[node.id] = node.role === 'leader' ? { sinceUs: moment.nowUs, arrivedUs: [] } : undefined;
+    if (node.role === 'leader') this.lastLeader = node;
+    if (node.role === 'candidate' && this.returnsWithinUs < this.spanUs && this.hasRival(node)) this.splitVoteUs = moment.nowUs;
+    if (from !== 'leader') return;
+    this.leadLostUs = moment.nowUs;
+    if (moment.nowUs - this.sinceUs > this.spanUs) this.beginNow();
+    if (++this.leadsLost >= RESTLESS) this.tell('leader-does-not-stay', `lost its leader ${this.leadsLost} times`, node);
+  }
+
+  onEnd(): void {
+    this.look();
+  }
 
   /** Ends the current span because of trouble that lasts for `forUs`. The next span begins after it. */
-  const begin = (forUs: Micros): void => {
-    look();
-    sinceUs = Math.max(sinceUs, moment.nowUs + forUs);
-    sinceEvent = moment.event;
-    leadsLost = 0;
-    span++;
-  };
-  const beginNow = (): void => begin(0);
-
-  const checker: Checker = {
-    name: 'liveness-under-partitions',
-    class: 'outcome',
-
-    onLink(from, to, open) {
-      beginNow();
-      if (open) cut.delete(link(from, to));
-      else cut.add(link(from, to));
-    },
-    onTrouble: begin,
-    onHeal: beginNow,
-    onBoot(node) {
-      nodes.set(node.id, node);
-      beginNow();
-    },
-    onCrash: beginNow,
-    onRetired: beginNow,
-    onRefusedToRun: beginNow,
-    onConfiguration: beginNow,
-    onAsked(_node, { kind }) {
-      if (kind === 'transfer') beginNow();
-    },
-
-    onReceived(from, to) {
-      const lead = leads[from];
-      if (lead !== undefined) {
-        // The followers of a new leader have waited for its messages only since its election.
-        if (cut.size > 0 && moment.nowUs - (lead.arrivedUs[to] ?? lead.sinceUs) > lateUs) beginNow();
-        lead.arrivedUs[to] = moment.nowUs;
-      }
-      if (cut.size === 0) return;
-      heardIn[to] = span;
-      look();
-    },
-    onRole(node, { from }) {
-      leads[node.id] = node.role === 'leader' ? { sinceUs: moment.nowUs, arrivedUs: [] } : undefined;
-      if (node.role === 'leader') lastLeader = node;
-      if (node.role === 'candidate' && returnsWithinUs < spanUs && hasRival(node)) splitVoteUs = moment.nowUs;
-      if (from !== 'leader') return;
-      leadLostUs = moment.nowUs;
-      if (moment.nowUs - sinceUs > spanUs) beginNow();
-      if (++leadsLost >= RESTLESS) tell('leader-does-not-stay', `lost its leader ${leadsLost} times`, node);
-    },
-    onEnd: look,
-  };
-
-  function hasRival({ id, currentTerm }: NodeView): boolean {
-    return [...nodes.values()].some((other) => other.id !== id && other.up && other.role === 'candidate' && other.currentTerm === currentTerm);
+  private begin(forUs: Micros): void {
+    const { moment } = this.context;
+    this.look();
+    this.sinceUs = Math.max(this.sinceUs, moment.nowUs + forUs);
+    this.sinceEvent = moment.event;
+    this.leadsLost = 0;
+    this.span++;
   }
 
-  function look(): void {
-    const waitUs = moment.nowUs - Math.max(sinceUs, leadLostUs);
-    if (waitUs >= returnsWithinUs) judge(waitUs);
+  private beginNow(): void {
+    this.begin(0);
   }
 
-  function judge(waitUs: Micros): void {
-    if (ghosts.leaders.some(reachesMajority)) return;
-    if (waitUs < spanUs && !couldReturn()) return;
+  private hasRival({ id, currentTerm }: NodeView): boolean {
+    return [...this.nodes.values()].some((other) => other.id !== id && other.up && other.role === 'candidate' && other.currentTerm === currentTerm);
+  }
+
+  private look(): void {
+    const waitUs = this.context.moment.nowUs - Math.max(this.sinceUs, this.leadLostUs);
+    if (waitUs >= this.returnsWithinUs) this.judge(waitUs);
+  }
+
+  private judge(waitUs: Micros): void {
+    const { ghosts } = this.context;
+    if (ghosts.leaders.some((each) => this.reachesMajority(each))) return;
+    if (waitUs < this.spanUs && !this.couldReturn()) return;
     const [idle] = ghosts.leaders;
-    if (idle === undefined) tell('no-leader', 'elected no leader');
-    else tell('leader-without-majority', `kept node ${idle.id} as its leader, which is not connected to a majority`, idle);
+    if (idle === undefined) this.tell('no-leader', 'elected no leader');
+    else this.tell('leader-without-majority', `kept node ${idle.id} as its leader, which is not connected to a majority`, idle);
   }
 
-  function couldReturn(): boolean {
-    return lastLeader?.up === true && reachesMajority(lastLeader) && moment.nowUs - splitVoteUs >= returnsWithinUs;
+  private couldReturn(): boolean {
+    return this.lastLeader?.up === true && this.reachesMajority(this.lastLeader) && this.context.moment.nowUs - this.splitVoteUs >= this.returnsWithinUs;
   }
 
   /**
    * Whether the links between a node and a majority of the voters are open in both directions. This is true
    * of any leader that was elected in the current span, because its vote requests and the votes have arrived.
    */
-  function reachesMajority({ id }: NodeView): boolean {
-    const voters = ghosts.configuration?.voters ?? [];
+  private reachesMajority({ id }: NodeView): boolean {
+    const voters = this.context.ghosts.configuration?.voters ?? [];
     let reached = 0;
-    for (const voter of voters) if (voter === id || (!cut.has(link(id, voter)) && !cut.has(link(voter, id)))) reached++;
+    for (const voter of voters) if (voter === id || (!this.cut.has(link(id, voter)) && !this.cut.has(link(voter, id)))) reached++;
     return reached * 2 > voters.length;
   }
 
-  function tell(clause: string, what: string, node?: NodeView): void {
-    const connected = majority();
+  private tell(clause: string, what: string, node?: NodeView): void {
+    const connected = this.majority();
     if (connected === undefined) return;
-    const message = `For ${(moment.nowUs - sinceUs) / 1000} ms, nodes ${connected.join(', ')} (a majority of the voters) were all connected to each other, and there was no other fault. But the cluster ${what}.`;
+    const message = `For ${(this.context.moment.nowUs - this.sinceUs) / 1000} ms, nodes ${connected.join(', ')} (a majority of the voters) were all connected to each other, and there was no other fault. But the cluster ${what}.`;
     const source = 'Howard & Abraham 2020; dissertation §6.2, §9.6';
-    report({
-      checker, clause, kinds: ['silence'], message, source, awaitedSince: sinceEvent, ...(node === undefined ? {} : { node: node.id }),
+    this.context.report({
+      checker: this, clause, kinds: ['silence'], message, source, awaitedSince: this.sinceEvent, ...(node === undefined ? {} : { node: node.id }),
     });
   }
 
@@ -155,16 +192,16 @@ export function livenessUnderPartitions(
    * The connected majority. Undefined if it is unclear whose votes count: during a configuration change, or
    * while some nodes do not know the newest configuration.
    */
-  function majority(): readonly NodeId[] | undefined {
+  private majority(): readonly NodeId[] | undefined {
+    const { ghosts } = this.context;
     const { configuration } = ghosts;
-    if (configuration === undefined || configuration.oldVoters !== null || cut.size === 0) return undefined;
-    for (const node of nodes.values()) {
+    if (configuration === undefined || configuration.oldVoters !== null || this.cut.size === 0) return undefined;
+    for (const node of this.nodes.values()) {
       if (node.up && node.configuration.index !== configuration.index) return undefined;
     }
-    const able = configuration.voters.filter((voter) => nodes.get(voter)?.up === true && heardIn[voter] === span);
-    return majorityAmong(able, configuration.voters.length, cut);
+    const able = configuration.voters.filter((voter) => this.nodes.get(voter)?.up === true && this.heardIn[voter] === this.span);
+    return majorityAmong(able, configuration.voters.length, this.cut);
   }
-  return checker;
 }
 
 /** Finds more than half of `size` voters that are all in `able` and connected to each other. */

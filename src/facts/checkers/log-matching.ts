@@ -4,24 +4,28 @@
  * those that no longer exist.
  */
 import { type CheckContext, type Checker, known } from '../checker.ts';
+import type { NodeView } from '../views.ts';
 
-export function logMatching({ ghosts, report }: CheckContext): Checker {
-  const checker: Checker = {
-    name: 'log-matching',
-    class: 'outcome',
+export class LogMatching implements Checker {
+  readonly name = 'log-matching';
+  readonly class = 'outcome';
+  private readonly context: CheckContext;
 
-    onAppend(node, index, term, prefixHash) {
-      if (ghosts.prefixHash(index, term) === prefixHash) return;
-      report({
-        checker,
-        clause: 'prefixes-differ',
-        kinds: ['append'],
-        message: `Node ${node.id} appended an entry of term ${term} at index ${index}, but another log with an entry of the same term at that index has different contents up to there.`,
-        source: 'Raft Fig. 3, Log Matching',
-        node: node.id,
-        involves: known(ghosts.prefixEvent(index, term)),
-      });
-    },
-  };
-  return checker;
+  constructor(context: CheckContext) {
+    this.context = context;
+  }
+
+  onAppend(node: NodeView, index: number, term: number, prefixHash: number): void {
+    const { ghosts, report } = this.context;
+    if (ghosts.prefixHash(index, term) === prefixHash) return;
+    report({
+      checker: this,
+      clause: 'prefixes-differ',
+      kinds: ['append'],
+      message: `Node ${node.id} appended an entry of term ${term} at index ${index}, but another log with an entry of the same term at that index has different contents up to there.`,
+      source: 'Raft Fig. 3, Log Matching',
+      node: node.id,
+      involves: known(ghosts.prefixEvent(index, term)),
+    });
+  }
 }

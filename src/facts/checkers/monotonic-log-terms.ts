@@ -3,30 +3,33 @@
  * its own. Ongaro's proof of raft.tla has the first rule as a lemma.
  */
 import type { CheckContext, Checker } from '../checker.ts';
+import type { NodeView } from '../views.ts';
 
 const SOURCE = 'dissertation, appendix B; raft.tla';
 
-export function monotonicLogTerms({ report }: CheckContext): Checker {
-  const checker: Checker = {
-    name: 'monotonic-log-terms',
-    class: 'rule',
+export class MonotonicLogTerms implements Checker {
+  readonly name = 'monotonic-log-terms';
+  readonly class = 'rule';
+  private readonly context: CheckContext;
 
-    onAppend(node, index, term) {
-      const before = node.log.termAt(index - 1);
-      if (term >= before && term <= node.currentTerm) return;
-      const message = term < before
-        ? `Node ${node.id} appended an entry of term ${term} at index ${index}, after one of term ${before}.`
-        : `Node ${node.id} has an entry of term ${term} at index ${index}, but is itself still in term ${node.currentTerm}.`;
-      const clause = term < before ? 'term-fell' : 'term-not-reached';
-      report({ checker, clause, kinds: ['append'], message, source: SOURCE, node: node.id });
-    },
+  constructor(context: CheckContext) {
+    this.context = context;
+  }
 
-    onBoot({ id, currentTerm, log }) {
-      const last = log.termAt(log.lastIndex);
-      if (last <= currentTerm) return;
-      const message = `Node ${id} started in term ${currentTerm}, but its log ends with an entry of term ${last}.`;
-      report({ checker, clause: 'term-not-reached', kinds: ['boot'], message, source: SOURCE, node: id });
-    },
-  };
-  return checker;
+  onAppend(node: NodeView, index: number, term: number): void {
+    const before = node.log.termAt(index - 1);
+    if (term >= before && term <= node.currentTerm) return;
+    const message = term < before
+      ? `Node ${node.id} appended an entry of term ${term} at index ${index}, after one of term ${before}.`
+      : `Node ${node.id} has an entry of term ${term} at index ${index}, but is itself still in term ${node.currentTerm}.`;
+    const clause = term < before ? 'term-fell' : 'term-not-reached';
+    this.context.report({ checker: this, clause, kinds: ['append'], message, source: SOURCE, node: node.id });
+  }
+
+  onBoot({ id, currentTerm, log }: NodeView): void {
+    const last = log.termAt(log.lastIndex);
+    if (last <= currentTerm) return;
+    const message = `Node ${id} started in term ${currentTerm}, but its log ends with an entry of term ${last}.`;
+    this.context.report({ checker: this, clause: 'term-not-reached', kinds: ['boot'], message, source: SOURCE, node: id });
+  }
 }

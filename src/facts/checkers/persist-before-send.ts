@@ -10,79 +10,82 @@
  * A node can vote in a term, learn of a later one, and write only that. Then it never votes in the earlier term again, so the
  * later term stands for the vote.
  */
+import type { NodeId } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
-import type { LogView, NodeView } from '../views.ts';
+import type { JournalView, LogView, NodeView } from '../views.ts';
 
-export function persistBeforeSend({ report }: CheckContext): Checker {
-  const checker: Checker = {
-    name: 'persist-before-send',
-    class: 'rule',
+export class PersistBeforeSend implements Checker {
+  readonly name = 'persist-before-send';
+  readonly class = 'rule';
+  private readonly context: CheckContext;
 
-    onGrantMade(node, term, candidate, journal) {
-      const vote = journal.voteIn(term);
-      if (vote?.votedFor === candidate || (vote === undefined && journal.passedAt(term) !== undefined)) return;
-      const holds = vote === undefined ? 'has no record of that term' : `contains ${vote.votedFor === null ? 'no vote' : `a vote for node ${vote.votedFor}`}`;
-      tell(node, 'vote-not-written', 'grant',
-        `Node ${node.id} voted for node ${candidate} in term ${term}, but its journal ${holds}.`);
-    },
-
-    onGrantLeft(node, term, candidate, journal, madeAt) {
-      const vote = journal.voteIn(term);
-      const position = vote === undefined ? journal.passedAt(term) : vote.votedFor === candidate ? vote.position : undefined;
-      if (position === undefined || position > madeAt || position <= journal.durableLength) return;
-      tell(node, 'vote-not-durable', 'grant', `Node ${node.id} sent its vote for node ${candidate} in term ${term
-      } before it was on disk (the vote is record ${position} of its journal, of which ${journal.durableLength} were durable).`);
-    },
-
-    onLeader(node, votes, journal) {
-      const { id, currentTerm } = node;
-      if (!votes.includes(id)) return;
-      const vote = journal.voteIn(currentTerm);
-      if (vote?.votedFor === id && vote.position <= journal.durableLength) return;
-      const [clause, why] = vote?.votedFor === id
-        ? ['vote-not-durable', 'is not durable']
-        : ['vote-not-written', 'is not in its journal'];
-      tell(node, clause, 'becomeLeader',
-        `Node ${id} counted its own vote to become leader of term ${currentTerm}, but that vote ${why}.`);
-    },
-
-    onAckMade(node, term, matchIndex, journal) {
-      if (matchIndex > 0 && journal.term < term) {
-        tell(node, 'term-not-written', 'acknowledge', `Node ${node.id} acknowledged index ${matchIndex
-        } in term ${term}, but its journal ends in term ${journal.term}.`);
-        return;
-      }
-      // In the leader's term, the node never removes entries that it has acknowledged. If the node is in another term already,
-      // its logs may have changed since.
-      if (node.currentTerm !== term) return;
-      if (matchIndex > journal.log.lastIndex) {
-        tell(node, 'entry-not-written', 'acknowledge', `Node ${node.id} acknowledged index ${matchIndex
-        } in term ${term}, but the log in its journal ends at index ${journal.log.lastIndex}.`);
-        return;
-      }
-      if (!isShown(node.log, matchIndex) || !isShown(journal.log, matchIndex)) return;
-      if (journal.log.prefixHashAt(matchIndex) === node.log.prefixHashAt(matchIndex)) return;
-      tell(node, 'other-entry-written', 'acknowledge', `Node ${node.id} acknowledged index ${matchIndex
-      } in term ${term}, but its journal differs from its log in memory up to that index.`);
-    },
-
-    onAckLeft(node, term, matchIndex, journal, madeAt) {
-      // The journal may have compacted or removed the entry since the reply was created. Then the position of
-      // the entry is not known.
-      if (!isShown(journal.log, matchIndex)) return;
-      // The same holds if the reply was created after the write.
-      if (madeAt === journal.length && node.currentTerm !== term) return;
-      const position = journal.positionOf(matchIndex);
-      if (position > madeAt || position <= journal.durableLength) return;
-      tell(node, 'entry-not-durable', 'acknowledge', `Node ${node.id} acknowledged index ${matchIndex} in term ${term
-      } before that entry was on disk (it is record ${position} of its journal, of which ${journal.durableLength} were durable).`);
-    },
-  };
-
-  function tell(node: NodeView, clause: string, kind: string, message: string): void {
-    report({ checker, clause, kinds: [kind], message, source: 'Raft Fig. 2, "Persistent state on all servers"', node: node.id });
+  constructor(context: CheckContext) {
+    this.context = context;
   }
-  return checker;
+
+  onGrantMade(node: NodeView, term: number, candidate: NodeId, journal: JournalView): void {
+    const vote = journal.voteIn(term);
+    if (vote?.votedFor === candidate || (vote === undefined && journal.passedAt(term) !== undefined)) return;
+    const holds = vote === undefined ? 'has no record of that term' : `contains ${vote.votedFor === null ? 'no vote' : `a vote for node ${vote.votedFor}`}`;
+    this.tell(node, 'vote-not-written', 'grant',
+      `Node ${node.id} voted for node ${candidate} in term ${term}, but its journal ${holds}.`);
+  }
+
+  onGrantLeft(node: NodeView, term: number, candidate: NodeId, journal: JournalView, madeAt: number): void {
+    const vote = journal.voteIn(term);
+    const position = vote === undefined ? journal.passedAt(term) : vote.votedFor === candidate ? vote.position : undefined;
+    if (position === undefined || position > madeAt || position <= journal.durableLength) return;
+    this.tell(node, 'vote-not-durable', 'grant', `Node ${node.id} sent its vote for node ${candidate} in term ${term
+    } before it was on disk (the vote is record ${position} of its journal, of which ${journal.durableLength} were durable).`);
+  }
+
+  onLeader(node: NodeView, votes: readonly NodeId[], journal: JournalView): void {
+    const { id, currentTerm } = node;
+    if (!votes.includes(id)) return;
+    const vote = journal.voteIn(currentTerm);
+    if (vote?.votedFor === id && vote.position <= journal.durableLength) return;
+    const [clause, why] = vote?.votedFor === id
+      ? ['vote-not-durable', 'is not durable']
+      : ['vote-not-written', 'is not in its journal'];
+    this.tell(node, clause, 'becomeLeader',
+      `Node ${id} counted its own vote to become leader of term ${currentTerm}, but that vote ${why}.`);
+  }
+
+  onAckMade(node: NodeView, term: number, matchIndex: number, journal: JournalView): void {
+    if (matchIndex > 0 && journal.term < term) {
+      this.tell(node, 'term-not-written', 'acknowledge', `Node ${node.id} acknowledged index ${matchIndex
+      } in term ${term}, but its journal ends in term ${journal.term}.`);
+      return;
+    }
+    // In the leader's term, the node never removes entries that it has acknowledged. If the node is in another term already,
+    // its logs may have changed since.
+    if (node.currentTerm !== term) return;
+    if (matchIndex > journal.log.lastIndex) {
+      this.tell(node, 'entry-not-written', 'acknowledge', `Node ${node.id} acknowledged index ${matchIndex
+      } in term ${term}, but the log in its journal ends at index ${journal.log.lastIndex}.`);
+      return;
+    }
+    if (!isShown(node.log, matchIndex) || !isShown(journal.log, matchIndex)) return;
+    if (journal.log.prefixHashAt(matchIndex) === node.log.prefixHashAt(matchIndex)) return;
+    this.tell(node, 'other-entry-written', 'acknowledge', `Node ${node.id} acknowledged index ${matchIndex
+    } in term ${term}, but its journal differs from its log in memory up to that index.`);
+  }
+
+  onAckLeft(node: NodeView, term: number, matchIndex: number, journal: JournalView, madeAt: number): void {
+    // The journal may have compacted or removed the entry since the reply was created. Then the position of
+    // the entry is not known.
+    if (!isShown(journal.log, matchIndex)) return;
+    // The same holds if the reply was created after the write.
+    if (madeAt === journal.length && node.currentTerm !== term) return;
+    const position = journal.positionOf(matchIndex);
+    if (position > madeAt || position <= journal.durableLength) return;
+    this.tell(node, 'entry-not-durable', 'acknowledge', `Node ${node.id} acknowledged index ${matchIndex} in term ${term
+    } before that entry was on disk (it is record ${position} of its journal, of which ${journal.durableLength} were durable).`);
+  }
+
+  private tell(node: NodeView, clause: string, kind: string, message: string): void {
+    this.context.report({ checker: this, clause, kinds: [kind], message, source: 'Raft Fig. 2, "Persistent state on all servers"', node: node.id });
+  }
 }
 
 function isShown({ firstIndex, lastIndex }: LogView, index: number): boolean {

@@ -3,9 +3,11 @@
  * reached its node (dissertation §6.4). Otherwise, the read can miss a write that was acknowledged before it. This finds such
  * reads even if no client happens to notice.
  */
+import type { RequestId } from '../../protocol.ts';
 import { type CheckContext, type Checker, known } from '../checker.ts';
+import type { Asked, NodeView } from '../views.ts';
 
-interface Asked {
+interface Arrival {
   /** The highest index that any node had applied. */
   readonly applied: number;
   readonly event: number;
@@ -13,38 +15,41 @@ interface Asked {
   readonly appliedIn: number;
 }
 
-export function readIndexes({ moment, report }: CheckContext): Checker {
+export class ReadIndexes implements Checker {
+  readonly name = 'read-indexes';
+  readonly class = 'outcome';
+  private readonly context: CheckContext;
   /** By request. */
-  const waiting: (Asked | undefined)[] = [];
-  let applied = 0;
-  let appliedIn = 0;
+  private readonly waiting: (Arrival | undefined)[] = [];
+  private applied = 0;
+  private appliedIn = 0;
 
-  const checker: Checker = {
-    name: 'read-indexes',
-    class: 'outcome',
+  constructor(context: CheckContext) {
+    this.context = context;
+  }
 
-    onApply(_node, index) {
-      if (index <= applied) return;
-      applied = index;
-      appliedIn = moment.event;
-    },
-    onAsked(_node, { kind, way }, _answered, request) {
-      if (kind === 'read' && way !== 'stale') waiting[request] = { applied, event: moment.event, appliedIn };
-    },
-    onReadIndex({ id }, request, index, { way }) {
-      const asked = waiting[request];
-      waiting[request] = undefined;
-      if (asked === undefined || index >= asked.applied) return;
-      report({
-        checker,
-        clause: 'stale-index',
-        kinds: [way],
-        message: `Node ${id} may answer a read once it has applied index ${index}. But when it received the read, index ${asked.applied} had already been applied.`,
-        source: 'dissertation §6.4',
-        node: id,
-        involves: known(asked.appliedIn, asked.event),
-      });
-    },
-  };
-  return checker;
+  onApply(_node: NodeView, index: number): void {
+    if (index <= this.applied) return;
+    this.applied = index;
+    this.appliedIn = this.context.moment.event;
+  }
+
+  onAsked(_node: NodeView, { kind, way }: Asked, _answered: boolean, request: RequestId): void {
+    if (kind === 'read' && way !== 'stale') this.waiting[request] = { applied: this.applied, event: this.context.moment.event, appliedIn: this.appliedIn };
+  }
+
+  onReadIndex({ id }: NodeView, request: RequestId, index: number, { way }: Asked): void {
+    const asked = this.waiting[request];
+    this.waiting[request] = undefined;
+    if (asked === undefined || index >= asked.applied) return;
+    this.context.report({
+      checker: this,
+      clause: 'stale-index',
+      kinds: [way],
+      message: `Node ${id} may answer a read once it has applied index ${index}. But when it received the read, index ${asked.applied} had already been applied.`,
+      source: 'dissertation §6.4',
+      node: id,
+      involves: known(asked.appliedIn, asked.event),
+    });
+  }
 }

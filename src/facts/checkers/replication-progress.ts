@@ -8,40 +8,45 @@ import type { NodeId } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
 import type { NodeView } from '../views.ts';
 
-export function replicationProgress({ ghosts, report }: CheckContext): Checker {
-  const checker: Checker = {
-    name: 'replication-progress',
-    class: 'rule',
+export class ReplicationProgress implements Checker {
+  readonly name = 'replication-progress';
+  readonly class = 'rule';
+  private readonly context: CheckContext;
 
-    onProgress(node, follower, previous, matchIndex, nextIndex) {
-      const { log } = node;
-      if (matchIndex < previous) {
-        tell(node, 'match-fell', `lowered matchIndex of node ${follower} from ${previous} to ${matchIndex}`);
-      } else if (matchIndex >= nextIndex) {
-        tell(node, 'match-not-below-next',
-          `has nextIndex ${nextIndex} for node ${follower}, but it must be above its matchIndex ${matchIndex}`);
-      } else if (matchIndex === previous) {
-        return;
-      } else if (matchIndex > log.lastIndex) {
-        tell(node, 'match-beyond-log',
-          `raised matchIndex of node ${follower} to ${matchIndex}, but its own log ends at index ${log.lastIndex}`);
-      } else if (!hasHeld(follower, node, matchIndex)) {
-        tell(node, 'match-never-held', `raised matchIndex of node ${follower} from ${previous} to ${matchIndex
-        }, but that node has never had the leader's log on disk up to there`);
-      }
-    },
-  };
+  constructor(context: CheckContext) {
+    this.context = context;
+  }
+
+  onProgress(
+    node: NodeView, follower: NodeId, previous: number, matchIndex: number, nextIndex: number,
+  ): void {
+    const { log } = node;
+    if (matchIndex < previous) {
+      this.tell(node, 'match-fell', `lowered matchIndex of node ${follower} from ${previous} to ${matchIndex}`);
+    } else if (matchIndex >= nextIndex) {
+      this.tell(node, 'match-not-below-next',
+        `has nextIndex ${nextIndex} for node ${follower}, but it must be above its matchIndex ${matchIndex}`);
+    } else if (matchIndex === previous) {
+      return;
+    } else if (matchIndex > log.lastIndex) {
+      this.tell(node, 'match-beyond-log',
+        `raised matchIndex of node ${follower} to ${matchIndex}, but its own log ends at index ${log.lastIndex}`);
+    } else if (!this.hasHeld(follower, node, matchIndex)) {
+      this.tell(node, 'match-never-held', `raised matchIndex of node ${follower} from ${previous} to ${matchIndex
+      }, but that node has never had the leader's log on disk up to there`);
+    }
+  }
 
   /** If the leader has compacted its log beyond `index`, that part was committed. */
-  function hasHeld(follower: NodeId, { log }: NodeView, index: number): boolean {
+  private hasHeld(follower: NodeId, { log }: NodeView, index: number): boolean {
+    const { ghosts } = this.context;
     const isShown = index >= log.firstIndex - 1;
     const prefixHash = isShown ? log.prefixHashAt(index) : ghosts.committed(index)?.prefixHash;
     return prefixHash !== undefined && ghosts.hasHeld(follower, index, prefixHash);
   }
 
-  function tell({ id, currentTerm }: NodeView, clause: string, what: string): void {
+  private tell({ id, currentTerm }: NodeView, clause: string, what: string): void {
     const message = `Node ${id}, the leader of term ${currentTerm}, ${what}.`;
-    report({ checker, clause, kinds: ['progress'], message, source: 'Raft §5.3, Fig. 2', node: id });
+    this.context.report({ checker: this, clause, kinds: ['progress'], message, source: 'Raft §5.3, Fig. 2', node: id });
   }
-  return checker;
 }

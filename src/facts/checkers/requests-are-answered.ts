@@ -20,93 +20,135 @@ interface Waiting {
 }
 
 /** `limitUs`: how long a healthy cluster may make no progress with a request. */
-export function requestsAreAnswered({ moment, ghosts, report }: CheckContext, limitUs: Micros): Checker {
-  const up = new Set<NodeId>();
-  let waiting: Waiting[] = [];
-  let closedLinks = 0;
+export class RequestsAreAnswered implements Checker {
+  readonly name = 'requests-are-answered';
+  readonly class = 'outcome';
+  private readonly context: CheckContext;
+  private readonly limitUs: Micros;
+  private readonly up = new Set<NodeId>();
+  private waiting: Waiting[] = [];
+  private closedLinks = 0;
   /** The time of the last trouble, or of the last progress with the first request. */
-  let sinceUs = 0;
+  private sinceUs = 0;
 
-  const restart = (forUs: Micros): void => {
-    if (waiting.length === 0) return;
+  constructor(context: CheckContext, limitUs: Micros) {
+    this.context = context;
+    this.limitUs = limitUs;
+  }
+
+  onAsked(node: NodeView, asked: Asked, answered: boolean): void {
+    const { moment } = this.context;
+    if (answered || (node.role !== 'leader' && !isForAnyNode(asked))) return;
+    if (this.waiting.length === 0) this.sinceUs = Math.max(this.sinceUs, moment.nowUs);
+    else this.look();
+    this.waiting.push({ node, asked, behind: node.log.lastIndex, event: moment.event });
+  }
+
+  onAnswered(node: NodeView, asked: Asked): void {
+    const place = this.waiting.findIndex((each) => each.asked === asked && each.node === node);
+    if (place === 0) {
+      this.restartNow();
+      this.waiting.shift();
+    } else if (place > 0) {
+      this.waiting.splice(place, 1);
+    }
+  }
+
+  onAppend(_node: NodeView, index: number): void {
+    if (this.waiting.length > 0 && index <= (this.waiting[0]?.behind ?? 0) + 1) this.restartNow();
+  }
+
+  onCommit(_node: NodeView, previous: number): void {
+    if (this.waiting.length > 0 && previous <= (this.waiting[0]?.behind ?? 0)) this.restartNow();
+  }
+
+  onChunk(): void {
+    this.restartNow();
+  }
+
+  onBoot({ id }: NodeView): void {
+    this.restartNow();
+    this.up.add(id);
+  }
+
+  onCrash(node: NodeView): void {
+    this.leaves(node);
+  }
+
+  onRetired(node: NodeView): void {
+    this.leaves(node);
+  }
+
+  onTerm(): void {
+    this.restartNow();
+  }
+
+  /** Clients ask the next leader again. */
+  onRole(node: NodeView): void {
+    this.restartNow();
+    this.forget((each) => each.node === node && !isForAnyNode(each.asked));
+  }
+
+  onConfiguration(): void {
+    this.restartNow();
+  }
+
+  onTrouble(forUs: Micros): void {
+    this.restart(forUs);
+  }
+
+  onHeal(): void {
+    this.restartNow();
+  }
+
+  onLink(_from: NodeId, _to: NodeId, open: boolean): void {
+    this.restartNow();
+    this.closedLinks += open ? -1 : 1;
+  }
+
+  /** A test request could wake up what the others wait for, so it must not come before their time is up. */
+  mayProbe(): boolean {
+    this.look();
+    return this.waiting.length === 0 || this.needsWrite();
+  }
+
+  onEnd(): void {
+    this.look();
+  }
+
+  private restart(forUs: Micros): void {
+    const { moment } = this.context;
+    if (this.waiting.length === 0) return;
     const { nowUs } = moment;
-    if (nowUs - sinceUs > limitUs) look();
-    if (nowUs + forUs > sinceUs) sinceUs = nowUs + forUs;
-  };
-  const restartNow = (): void => restart(0);
-  const forget = (isForgotten: (each: Waiting) => boolean): void => {
-    if (waiting.some(isForgotten)) waiting = waiting.filter((each) => !isForgotten(each));
-  };
-  const leaves = (node: NodeView): void => {
-    restartNow();
-    up.delete(node.id);
-    forget((each) => each.node === node);
-  };
+    if (nowUs - this.sinceUs > this.limitUs) this.look();
+    if (nowUs + forUs > this.sinceUs) this.sinceUs = nowUs + forUs;
+  }
 
-  const checker: Checker = {
-    name: 'requests-are-answered',
-    class: 'outcome',
+  private restartNow(): void {
+    this.restart(0);
+  }
 
-    onAsked(node, asked, answered) {
-      if (answered || (node.role !== 'leader' && !isForAnyNode(asked))) return;
-      if (waiting.length === 0) sinceUs = Math.max(sinceUs, moment.nowUs);
-      else look();
-      waiting.push({ node, asked, behind: node.log.lastIndex, event: moment.event });
-    },
-    onAnswered(node, asked) {
-      const place = waiting.findIndex((each) => each.asked === asked && each.node === node);
-      if (place === 0) {
-        restartNow();
-        waiting.shift();
-      } else if (place > 0) {
-        waiting.splice(place, 1);
-      }
-    },
-    onAppend(_node, index) {
-      if (waiting.length > 0 && index <= (waiting[0]?.behind ?? 0) + 1) restartNow();
-    },
-    onCommit(_node, previous) {
-      if (waiting.length > 0 && previous <= (waiting[0]?.behind ?? 0)) restartNow();
-    },
-    onChunk: restartNow,
+  private forget(isForgotten: (each: Waiting) => boolean): void {
+    if (this.waiting.some(isForgotten)) this.waiting = this.waiting.filter((each) => !isForgotten(each));
+  }
 
-    onBoot({ id }) {
-      restartNow();
-      up.add(id);
-    },
-    onCrash: leaves,
-    onRetired: leaves,
-    onTerm: restartNow,
-    /** Clients ask the next leader again. */
-    onRole(node) {
-      restartNow();
-      forget((each) => each.node === node && !isForAnyNode(each.asked));
-    },
-    onConfiguration: restartNow,
-    onTrouble: restart,
-    onHeal: restartNow,
-    onLink(_from, _to, open) {
-      restartNow();
-      closedLinks += open ? -1 : 1;
-    },
-    /** A test request could wake up what the others wait for, so it must not come before their time is up. */
-    mayProbe() {
-      look();
-      return waiting.length === 0 || needsWrite();
-    },
-    onEnd: look,
-  };
+  private leaves(node: NodeView): void {
+    this.restartNow();
+    this.up.delete(node.id);
+    this.forget((each) => each.node === node);
+  }
 
-  function look(): void {
-    const first = waiting[0];
-    if (first === undefined || moment.nowUs - Math.max(sinceUs, moment.freeSinceUs ?? 0) <= limitUs) return;
-    if (!isHealthy() || needsWrite()) return;
+  private look(): void {
+    const { moment, report } = this.context;
+    const first = this.waiting[0];
+    if (first === undefined || moment.nowUs - Math.max(this.sinceUs, moment.freeSinceUs ?? 0) <= this.limitUs) return;
+    if (!this.isHealthy() || this.needsWrite()) return;
     const { node: { id }, asked: { kind }, event } = first;
     report({
-      checker,
+      checker: this,
       clause: 'no-answer',
       kinds: [kind],
-      message: `Node ${id} has not answered ${NAMES[kind]}. For ${(moment.nowUs - sinceUs) / 1000
+      message: `Node ${id} has not answered ${NAMES[kind]}. For ${(moment.nowUs - this.sinceUs) / 1000
       } ms, the cluster had a leader, no fault occurred, and nothing happened that the request had to wait for.`,
       source: 'Raft §8, §5.4.3',
       node: id,
@@ -115,18 +157,17 @@ export function requestsAreAnswered({ moment, ghosts, report }: CheckContext, li
     });
   }
 
-  function isHealthy(): boolean {
-    const [leader, other] = ghosts.leaders;
-    return leader !== undefined && other === undefined && closedLinks === 0 && isQuorum(leader.configuration, [...up]);
+  private isHealthy(): boolean {
+    const [leader, other] = this.context.ghosts.leaders;
+    return leader !== undefined && other === undefined && this.closedLinks === 0 && isQuorum(leader.configuration, [...this.up]);
   }
 
   /** A leader can serve reads only after it has committed an entry of its term. If it adds none itself, a client must write. */
-  function needsWrite(): boolean {
-    const [leader] = ghosts.leaders;
-    if (leader === undefined || waiting[0]?.asked.kind !== 'read') return false;
+  private needsWrite(): boolean {
+    const [leader] = this.context.ghosts.leaders;
+    if (leader === undefined || this.waiting[0]?.asked.kind !== 'read') return false;
     return leader.log.termAt(Math.max(leader.commitIndex, leader.log.firstIndex - 1)) !== leader.currentTerm;
   }
-  return checker;
 }
 
 function isForAnyNode({ way }: Asked): boolean {

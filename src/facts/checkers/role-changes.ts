@@ -10,59 +10,62 @@
 import type { Micros, NodeId } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
 import { isVoter } from '../quorum.ts';
-import type { NodeView } from '../views.ts';
+import type { JournalView, NodeView, RoleChange } from '../views.ts';
 
 /** `checkQuorumUs`: the time without a majority after which a leader may step down; null: it may not. */
-export function roleChanges({ ghosts, report }: CheckContext, checkQuorumUs: Micros | null): Checker {
+export class RoleChanges implements Checker {
+  readonly name = 'role-changes';
+  readonly class = 'rule';
+  private readonly context: CheckContext;
+  private readonly checkQuorumUs: Micros | null;
   /** The nodes that have become leader, by term. */
-  const led = new Map<number, NodeId[]>();
+  private readonly led = new Map<number, NodeId[]>();
 
-  const checker: Checker = {
-    name: 'role-changes',
-    class: 'rule',
-
-    onRole(node, { from, fromTerm, withoutQuorumUs }) {
-      const { id, currentTerm, role } = node;
-      if (from !== 'leader' || currentTerm > fromTerm || isRemoved(node)) return;
-      if (checkQuorumUs === null) {
-        tell(node, 'stepped-down-without-a-higher-term', role,
-          `Node ${id}, the leader of term ${fromTerm}, became a ${role} of the same term (${currentTerm}).`);
-      } else if (role !== 'follower' || withoutQuorumUs < checkQuorumUs) {
-        tell(node, 'stepped-down-with-a-quorum', role,
-          `Node ${id}, the leader of term ${fromTerm}, became a ${role} of the same term (${currentTerm}). It had heard from a majority ${
-            withoutQuorumUs / 1000} ms before, but CheckQuorum waits for ${checkQuorumUs / 1000} ms.`);
-      }
-    },
-
-    onLeader(node, _votes, _journal, resumes = false) {
-      if (resumes) return;
-      const { id, currentTerm } = node;
-      const before = led.get(currentTerm);
-      if (before === undefined) led.set(currentTerm, [id]);
-      else if (!before.includes(id)) before.push(id);
-      else tell(node, 'leader-twice', 'becomeLeader', `Node ${id} became leader of term ${currentTerm} a second time.`);
-    },
-
-    onVote(node, previous, previousTerm) {
-      const { id, currentTerm, votedFor } = node;
-      if (previous === null || previousTerm !== currentTerm) return;
-      tell(node, 'vote-changed', 'vote',
-        `Node ${id} changed its vote in term ${currentTerm} from node ${previous} to ${votedFor === null ? 'no vote' : `node ${votedFor}`}.`);
-    },
-
-    onLeaderNamed(node) {
-      const { id, currentTerm, leader } = node;
-      const known = ghosts.leaderOf(currentTerm);
-      if (known === leader) return;
-      tell(node, 'wrong-leader-named', 'follow', `Node ${id} regards node ${leader ?? 'none'} as the leader of term ${
-        currentTerm}, but ${known === undefined ? 'no node' : `node ${known}`} became leader of that term.`);
-    },
-  };
-
-  function tell(node: NodeView, clause: string, kind: string, message: string): void {
-    report({ checker, clause, kinds: [kind], message, source: 'Raft §5.1, §5.2', node: node.id });
+  constructor(context: CheckContext, checkQuorumUs: Micros | null) {
+    this.context = context;
+    this.checkQuorumUs = checkQuorumUs;
   }
-  return checker;
+
+  onRole(node: NodeView, { from, fromTerm, withoutQuorumUs }: RoleChange): void {
+    const { id, currentTerm, role } = node;
+    if (from !== 'leader' || currentTerm > fromTerm || isRemoved(node)) return;
+    if (this.checkQuorumUs === null) {
+      this.tell(node, 'stepped-down-without-a-higher-term', role,
+        `Node ${id}, the leader of term ${fromTerm}, became a ${role} of the same term (${currentTerm}).`);
+    } else if (role !== 'follower' || withoutQuorumUs < this.checkQuorumUs) {
+      this.tell(node, 'stepped-down-with-a-quorum', role,
+        `Node ${id}, the leader of term ${fromTerm}, became a ${role} of the same term (${currentTerm}). It had heard from a majority ${
+          withoutQuorumUs / 1000} ms before, but CheckQuorum waits for ${this.checkQuorumUs / 1000} ms.`);
+    }
+  }
+
+  onLeader(node: NodeView, _votes: readonly NodeId[], _journal: JournalView, resumes = false): void {
+    if (resumes) return;
+    const { id, currentTerm } = node;
+    const before = this.led.get(currentTerm);
+    if (before === undefined) this.led.set(currentTerm, [id]);
+    else if (!before.includes(id)) before.push(id);
+    else this.tell(node, 'leader-twice', 'becomeLeader', `Node ${id} became leader of term ${currentTerm} a second time.`);
+  }
+
+  onVote(node: NodeView, previous: NodeId | null, previousTerm: number): void {
+    const { id, currentTerm, votedFor } = node;
+    if (previous === null || previousTerm !== currentTerm) return;
+    this.tell(node, 'vote-changed', 'vote',
+      `Node ${id} changed its vote in term ${currentTerm} from node ${previous} to ${votedFor === null ? 'no vote' : `node ${votedFor}`}.`);
+  }
+
+  onLeaderNamed(node: NodeView): void {
+    const { id, currentTerm, leader } = node;
+    const known = this.context.ghosts.leaderOf(currentTerm);
+    if (known === leader) return;
+    this.tell(node, 'wrong-leader-named', 'follow', `Node ${id} regards node ${leader ?? 'none'} as the leader of term ${
+      currentTerm}, but ${known === undefined ? 'no node' : `node ${known}`} became leader of that term.`);
+  }
+
+  private tell(node: NodeView, clause: string, kind: string, message: string): void {
+    this.context.report({ checker: this, clause, kinds: [kind], message, source: 'Raft §5.1, §5.2', node: node.id });
+  }
 }
 
 /**

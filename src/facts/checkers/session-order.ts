@@ -5,7 +5,7 @@
  * client sent with its request.
  */
 import { type CheckContext, type Checker, known } from '../checker.ts';
-import type { ByAsked } from '../views.ts';
+import type { Asked, ByAsked } from '../views.ts';
 
 /** The highest position that a client has seen, and the event in which it got that answer. */
 interface Seen {
@@ -15,45 +15,48 @@ interface Seen {
 
 const NOTHING: Seen = { position: 0, event: 0 };
 
-export function sessionOrder({ moment, report }: CheckContext): Checker {
+export class SessionOrder implements Checker {
+  readonly name = 'session-order';
+  readonly class = 'client';
+  private readonly context: CheckContext;
   /** The highest position that each client has seen. */
-  const seenBy: (Seen | undefined)[] = [];
-  const seenAtStart: ByAsked<Seen> = [];
-  const begun: ByAsked<boolean> = [];
+  private readonly seenBy: (Seen | undefined)[] = [];
+  private readonly seenAtStart: ByAsked<Seen> = [];
+  private readonly begun: ByAsked<boolean> = [];
 
-  const checker: Checker = {
-    name: 'session-order',
-    class: 'client',
+  constructor(context: CheckContext) {
+    this.context = context;
+  }
 
-    onInvoked(asked) {
-      const { client, kind, way, atLeast } = asked;
-      if (client === null || (kind !== 'operation' && kind !== 'openSession' && kind !== 'read')) return;
-      // A repeated command of a session keeps the position of its first effect, which may be lower than what
-      // the client has seen since.
-      if (begun[asked.id] === true) return;
-      if (asked.session > 0) begun[asked.id] = true;
-      const seen = seenBy[client] ?? NOTHING;
-      seenAtStart[asked.id] = way === 'stale' && atLeast < seen.position ? { ...seen, position: atLeast } : seen;
-    },
-    onFailed(asked) {
-      seenAtStart[asked.id] = undefined;
-    },
-    onReturned(asked, position) {
-      const least = seenAtStart[asked.id];
-      const { client, number, way } = asked;
-      if (least === undefined || client === null) return;
-      seenAtStart[asked.id] = undefined;
-      if (position > (seenBy[client]?.position ?? 0)) seenBy[client] = { position, event: moment.event };
-      if (position >= least.position) return;
-      report({
-        checker,
-        clause: 'went-back-in-time',
-        kinds: [way],
-        message: `Operation ${number} of client ${client} read the state at index ${position}, but this client had already seen index ${least.position}.`,
-        source: 'dissertation §6.3, §6.4',
-        involves: known(least.event),
-      });
-    },
-  };
-  return checker;
+  onInvoked(asked: Asked): void {
+    const { client, kind, way, atLeast } = asked;
+    if (client === null || (kind !== 'operation' && kind !== 'openSession' && kind !== 'read')) return;
+    // A repeated command of a session keeps the position of its first effect, which may be lower than what
+    // the client has seen since.
+    if (this.begun[asked.id] === true) return;
+    if (asked.session > 0) this.begun[asked.id] = true;
+    const seen = this.seenBy[client] ?? NOTHING;
+    this.seenAtStart[asked.id] = way === 'stale' && atLeast < seen.position ? { ...seen, position: atLeast } : seen;
+  }
+
+  onFailed(asked: Asked): void {
+    this.seenAtStart[asked.id] = undefined;
+  }
+
+  onReturned(asked: Asked, position: number): void {
+    const least = this.seenAtStart[asked.id];
+    const { client, number, way } = asked;
+    if (least === undefined || client === null) return;
+    this.seenAtStart[asked.id] = undefined;
+    if (position > (this.seenBy[client]?.position ?? 0)) this.seenBy[client] = { position, event: this.context.moment.event };
+    if (position >= least.position) return;
+    this.context.report({
+      checker: this,
+      clause: 'went-back-in-time',
+      kinds: [way],
+      message: `Operation ${number} of client ${client} read the state at index ${position}, but this client had already seen index ${least.position}.`,
+      source: 'dissertation §6.3, §6.4',
+      involves: known(least.event),
+    });
+  }
 }

@@ -9,88 +9,123 @@
 import type { Micros, NodeId } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
 import { isVoter } from '../quorum.ts';
-import type { NodeView } from '../views.ts';
+import type { NodeView, RoleChange } from '../views.ts';
 
 /** `limitUs`: several of the longest election timeouts. */
-export function standsForElection({ moment, ghosts, report }: CheckContext, limitUs: Micros): Checker {
+export class StandsForElection implements Checker {
+  readonly name = 'stands-for-election';
+  readonly class = 'outcome';
+  private readonly context: CheckContext;
+  private readonly limitUs: Micros;
   /** By node. */
-  const nodes: (NodeView | undefined)[] = [];
-  /** When each node last had a reason to restart its election timer. Infinity: it leads, and need not hear from anybody. */
-  const activeUs: Micros[] = [];
+  private readonly nodes: (NodeView | undefined)[] = [];
+  /** When each node last had a reason to restart its election timer. Undefined: it leads, and need not hear from anybody. */
+  private readonly activeUs: (Micros | undefined)[] = [];
   /** Nodes that ask for pre-votes. They repeat this until they get an answer, and no other fact tells it. */
-  const asking = new Set<NodeId>();
+  private readonly asking = new Set<NodeId>();
   /** The last event in which a node did something about an election. */
-  let lastEvent = 0;
+  private lastEvent = 0;
 
-  const heard = (id: NodeId): void => {
-    const { nowUs } = moment;
-    const lastUs = activeUs[id] ?? 0;
-    if (nowUs - lastUs > limitUs) look();
+  constructor(context: CheckContext, limitUs: Micros) {
+    this.context = context;
+    this.limitUs = limitUs;
+  }
+
+  onBoot(node: NodeView): void {
+    this.nodes[node.id] = node;
+    this.asking.delete(node.id);
+    this.activeUs[node.id] = this.context.moment.nowUs;
+  }
+
+  onPaused(id: NodeId, untilUs: Micros): void {
+    this.heard(id);
+    if (untilUs > (this.activeUs[id] ?? Infinity)) this.activeUs[id] = untilUs;
+  }
+
+  onReceived(from: NodeId, to: NodeId, { leader }: NodeView): void {
+    if (leader !== null && leader === from) this.heard(to);
+  }
+
+  onDiskAwaited(node: NodeView): void {
+    this.acts(node);
+  }
+
+  onLeaderNamed(node: NodeView): void {
+    this.acts(node);
+  }
+
+  onTerm(node: NodeView): void {
+    this.acts(node);
+  }
+
+  onRole(node: NodeView, { from }: RoleChange): void {
+    if (node.role === 'leader') this.activeUs[node.id] = undefined;
+    else if (from === 'leader') this.activeUs[node.id] = this.context.moment.nowUs;
+    this.acts(node);
+  }
+
+  onVote(node: NodeView): void {
+    this.acts(node);
+  }
+
+  onGrantMade(node: NodeView): void {
+    this.acts(node);
+  }
+
+  onConfiguration(node: NodeView): void {
+    this.acts(node);
+  }
+
+  onPreVotes(node: NodeView, votes: readonly NodeId[] | null): void {
+    this.acts(node);
+    if (votes === null) this.asking.delete(node.id);
+    else this.asking.add(node.id);
+  }
+
+  onHeal(): void {
+    this.look();
+  }
+
+  onEnd(): void {
+    this.look();
+  }
+
+  private heard(id: NodeId): void {
+    const { nowUs } = this.context.moment;
+    const lastUs = this.activeUs[id];
+    if (lastUs === undefined) return;
+    if (nowUs - lastUs > this.limitUs) this.look();
     // Until the end of a pause, the node is active by definition.
-    if (nowUs > lastUs) activeUs[id] = nowUs;
-  };
-  const acts = ({ id }: NodeView): void => {
-    heard(id);
-    lastEvent = moment.event;
-  };
+    if (nowUs > lastUs) this.activeUs[id] = nowUs;
+  }
 
-  const checker: Checker = {
-    name: 'stands-for-election',
-    class: 'outcome',
+  private acts({ id }: NodeView): void {
+    this.heard(id);
+    this.lastEvent = this.context.moment.event;
+  }
 
-    onBoot(node) {
-      nodes[node.id] = node;
-      asking.delete(node.id);
-      activeUs[node.id] = moment.nowUs;
-    },
-    onPaused(id, untilUs) {
-      heard(id);
-      activeUs[id] = Math.max(activeUs[id] ?? 0, untilUs);
-    },
-    onReceived(from, to, { leader }) {
-      if (leader !== null && leader === from) heard(to);
-    },
-    onDiskAwaited: acts,
-    onLeaderNamed: acts,
-    onTerm: acts,
-    onRole(node, { from }) {
-      if (node.role === 'leader') activeUs[node.id] = Infinity;
-      else if (from === 'leader') activeUs[node.id] = moment.nowUs;
-      acts(node);
-    },
-    onVote: acts,
-    onGrantMade: acts,
-    onConfiguration: acts,
-    onPreVotes(node, votes) {
-      acts(node);
-      if (votes === null) asking.delete(node.id);
-      else asking.add(node.id);
-    },
-    onHeal: look,
-    onEnd: look,
-  };
-
-  function look(): void {
+  private look(): void {
+    const { ghosts, report } = this.context;
     const { configuration } = ghosts;
     if (configuration === undefined || configuration.oldVoters !== null) return;
     const { voters } = configuration;
-    const waiting = voters.filter(waitsTooLong);
+    const waiting = voters.filter((each) => this.waitsTooLong(each));
     if (waiting.length * 2 <= voters.length) return;
     report({
-      checker,
+      checker: this,
       clause: 'nobody-stands',
       kinds: ['silence'],
-      message: `For more than ${limitUs / 1000} ms, a majority of the voters (${waiting.join(', ')}) has heard from no leader of its term. This is several election timeouts, but none of them has started an election.`,
+      message: `For more than ${this.limitUs / 1000} ms, a majority of the voters (${waiting.join(', ')}) has heard from no leader of its term. This is several election timeouts, but none of them has started an election.`,
       source: 'Raft §5.2',
-      awaitedSince: lastEvent,
+      awaitedSince: this.lastEvent,
     });
   }
 
-  function waitsTooLong(id: NodeId): boolean {
-    const node = nodes[id];
-    if (node === undefined || !node.up || node.isWaiting || node.role === 'leader' || asking.has(id) || !isVoter(node.configuration, id)) return false;
-    const sinceUs = Math.max(activeUs[id] ?? Infinity, moment.freeSinceUs ?? 0);
-    return moment.nowUs - sinceUs > limitUs;
+  private waitsTooLong(id: NodeId): boolean {
+    const { moment } = this.context;
+    const node = this.nodes[id];
+    if (node === undefined || !node.up || node.isWaiting || node.role === 'leader' || this.asking.has(id) || !isVoter(node.configuration, id)) return false;
+    const sinceUs = Math.max(this.activeUs[id] ?? Infinity, moment.freeSinceUs ?? 0);
+    return moment.nowUs - sinceUs > this.limitUs;
   }
-  return checker;
 }

@@ -13,81 +13,86 @@ import type { ConfigurationView, NodeView, SnapshotView } from '../views.ts';
 
 const SNAPSHOT_SOURCE = 'Raft §7, Fig. 13';
 
-export function stateMachineSafety({ ghosts, report }: CheckContext): Checker {
+export class StateMachineSafety implements Checker {
+  readonly name = 'state-machine-safety';
+  readonly class = 'outcome';
+  private readonly context: CheckContext;
   /**
    * Snapshots up to an index for which no `onApply` has come yet. The node applies that index in the same
    * step, but effects are told after the step. The state is compared then.
    */
-  const early = new Map<number, { readonly node: NodeView; readonly snapshot: SnapshotView }>();
+  private readonly early = new Map<number, { readonly node: NodeView; readonly snapshot: SnapshotView }>();
 
-  const checker: Checker = {
-    name: 'state-machine-safety',
-    class: 'outcome',
+  constructor(context: CheckContext) {
+    this.context = context;
+  }
 
-    onApply(node, index, commandHash, stateHash) {
-      const waiting = early.size === 0 ? undefined : early.get(index);
-      if (waiting !== undefined) {
-        early.delete(index);
-        judgeState(waiting.node, waiting.snapshot, 'takeSnapshot');
-      }
-      const first = ghosts.applied(index);
-      if (first === undefined || (first.commandHash === commandHash && first.stateHash === stateHash)) return;
-      const [clause, what] = first.commandHash === commandHash
-        ? ['states-differ', 'the same entry that had been applied there before, but reached a different state']
-        : ['entries-differ', 'a different entry than the one that had been applied there before'];
-      report({
-        checker,
-        clause,
-        kinds: ['apply'],
-        message: `Node ${node.id} applied at index ${index} ${what}.`,
-        source: 'Raft Fig. 3, State Machine Safety',
-        node: node.id,
-        involves: known(first.event),
-      });
-    },
+  onApply(node: NodeView, index: number, commandHash: number, stateHash: number): void {
+    const waiting = this.early.size === 0 ? undefined : this.early.get(index);
+    if (waiting !== undefined) {
+      this.early.delete(index);
+      this.judgeState(waiting.node, waiting.snapshot, 'takeSnapshot');
+    }
+    const first = this.context.ghosts.applied(index);
+    if (first === undefined || (first.commandHash === commandHash && first.stateHash === stateHash)) return;
+    const [clause, what] = first.commandHash === commandHash
+      ? ['states-differ', 'the same entry that had been applied there before, but reached a different state']
+      : ['entries-differ', 'a different entry than the one that had been applied there before'];
+    this.context.report({
+      checker: this,
+      clause,
+      kinds: ['apply'],
+      message: `Node ${node.id} applied at index ${index} ${what}.`,
+      source: 'Raft Fig. 3, State Machine Safety',
+      node: node.id,
+      involves: known(first.event),
+    });
+  }
 
-    onBoot(node) {
-      if (node.snapshot !== null) judge(node, node.snapshot, 'boot', 'started with');
-    },
-    onSnapshotTaken(node, snapshot) {
-      judge(node, snapshot, 'takeSnapshot', 'took');
-    },
-    onSnapshotInstalled(node, snapshot) {
-      judge(node, snapshot, 'installSnapshot', 'installed');
-    },
-  };
+  onBoot(node: NodeView): void {
+    if (node.snapshot !== null) this.judge(node, node.snapshot, 'boot', 'started with');
+  }
 
-  function judge(node: NodeView, snapshot: SnapshotView, kind: string, did: string): void {
+  onSnapshotTaken(node: NodeView, snapshot: SnapshotView): void {
+    this.judge(node, snapshot, 'takeSnapshot', 'took');
+  }
+
+  onSnapshotInstalled(node: NodeView, snapshot: SnapshotView): void {
+    this.judge(node, snapshot, 'installSnapshot', 'installed');
+  }
+
+  private judge(node: NodeView, snapshot: SnapshotView, kind: string, did: string): void {
+    const { ghosts } = this.context;
     const { index, term } = snapshot;
     const start = `Node ${node.id} ${did} a snapshot up to index ${index}`;
     const committed = ghosts.committed(index);
     if (committed === undefined) {
-      tell(node, 'snapshot-of-uncommitted', kind, `${start}, but that index was never committed.`);
+      this.tell(node, 'snapshot-of-uncommitted', kind, `${start}, but that index was never committed.`);
     } else if (committed.term !== term) {
-      tell(node, 'snapshot-of-another-log', kind,
+      this.tell(node, 'snapshot-of-another-log', kind,
         `${start} whose last entry is of term ${term}, but the committed entry at that index is of term ${committed.term}.`,
         committed.event);
     } else if (!isSamePlaced(snapshot.configuration, ghosts.configurationAt(index))) {
-      tell(node, 'snapshot-configuration-differs', kind,
+      this.tell(node, 'snapshot-configuration-differs', kind,
         `${start}, but its configuration is not the newest one that was committed up to there.`);
     } else if (ghosts.applied(index) === undefined) {
-      early.set(index, { node, snapshot });
+      this.early.set(index, { node, snapshot });
     } else {
-      judgeState(node, snapshot, kind);
+      this.judgeState(node, snapshot, kind);
     }
   }
 
-  function judgeState(node: NodeView, { index, stateHash }: SnapshotView, kind: string): void {
+  private judgeState(node: NodeView, { index, stateHash }: SnapshotView, kind: string): void {
+    const { ghosts } = this.context;
     if (ghosts.applied(index)?.stateHash === stateHash) return;
-    tell(node, 'snapshot-state-differs', kind,
+    this.tell(node, 'snapshot-state-differs', kind,
       `Node ${node.id} has a snapshot up to index ${index}, but its state differs from the one that the log leads to.`,
       ghosts.applied(index)?.event);
   }
 
-  function tell(node: NodeView, clause: string, kind: string, message: string, against?: number): void {
-    report({ checker, clause, kinds: [kind], message, source: SNAPSHOT_SOURCE, node: node.id, involves: known(against) });
+  private tell(node: NodeView, clause: string, kind: string, message: string, against?: number): void {
+    this.context.report({ checker: this, clause, kinds: [kind], message, source: SNAPSHOT_SOURCE, node: node.id, involves: known(against) });
   }
-  return checker;
 }
 
 function isSamePlaced(one: ConfigurationView, other: ConfigurationView | undefined): boolean {

@@ -24,94 +24,104 @@ interface Election extends Transfer {
 }
 
 /** `electionUs`: the time in which the vote requests of a candidate arrive if nothing is amiss. */
-export function transfersSucceed({ moment, report }: CheckContext, electionUs: Micros): Checker {
-  const nodes = new Map<NodeId, NodeView>();
+export class TransfersSucceed implements Checker {
+  readonly name = 'transfers-succeed';
+  readonly class = 'outcome';
+  private readonly context: CheckContext;
+  private readonly electionUs: Micros;
+  private readonly nodes = new Map<NodeId, NodeView>();
   /** By leader. Null: the leader is transferring its leadership, but need not succeed. */
-  const underWay = new Map<NodeId, Transfer | null>();
+  private readonly underWay = new Map<NodeId, Transfer | null>();
   /** The last request for a transfer that had to succeed, and that its leader answered in the same step. */
-  let answeredAtOnce: Asked | null = null;
-  let election: Election | null = null;
-  let isHealed = false;
+  private answeredAtOnce: Asked | null = null;
+  private election: Election | null = null;
+  private isHealed = false;
 
-  const checker: Checker = {
-    name: 'transfers-succeed',
-    class: 'outcome',
+  constructor(context: CheckContext, electionUs: Micros) {
+    this.context = context;
+    this.electionUs = electionUs;
+  }
 
-    onBoot(node) {
-      nodes.set(node.id, node);
-    },
-    onHeal() {
-      isHealed = true;
-    },
-    onCrash({ id }) {
-      underWay.delete(id);
-      election = null;
-    },
-    onAsked(node, asked, answered) {
-      if (!isHealed || !answered || asked.wanted?.type !== 'leader') return;
-      const isPossible = !underWay.has(node.id) && mustAccept(node, nodes.get(asked.wanted.node));
-      answeredAtOnce = isPossible ? asked : null;
-    },
-    onRefused(leader, _reason, asked) {
-      if (asked !== answeredAtOnce || asked.wanted?.type !== 'leader' || leader.role !== 'leader') return;
-      blameLeader(leader, 'transfer-refused', 'refused', asked.wanted.node, moment.event);
-    },
-    onTransfer(leader, target) {
-      const { id, currentTerm, role } = leader;
-      if (target !== null) {
-        const mustSucceed = isHealed && hasWholeLog(nodes.get(target), leader);
-        underWay.set(id, mustSucceed ? { target, term: currentTerm, event: moment.event } : null);
-        return;
-      }
-      const transfer = underWay.get(id);
-      underWay.delete(id);
-      if (transfer?.term !== currentTerm || role !== 'leader') return;
-      blameLeader(leader, 'transfer-given-up', 'gave up', transfer.target, transfer.event);
-    },
-    onVote({ id, currentTerm, votedFor, configuration }) {
-      if (election?.target !== votedFor || currentTerm !== election.term + 1) return;
-      election.votes.push(id);
-      if (isQuorum(configuration, election.votes)) election = null;
-    },
-    onRole(node) {
-      if (!isHealed || (node.role === 'follower' && node.id !== election?.target)) return;
-      if (election !== null && node.role !== 'leader') judge(election);
-      election = node.role === 'candidate' ? electionOf(node) : null;
-    },
-  };
+  onBoot(node: NodeView): void {
+    this.nodes.set(node.id, node);
+  }
+
+  onHeal(): void {
+    this.isHealed = true;
+  }
+
+  onCrash({ id }: NodeView): void {
+    this.underWay.delete(id);
+    this.election = null;
+  }
+
+  onAsked(node: NodeView, asked: Asked, answered: boolean): void {
+    if (!this.isHealed || !answered || asked.wanted?.type !== 'leader') return;
+    const isPossible = !this.underWay.has(node.id) && mustAccept(node, this.nodes.get(asked.wanted.node));
+    this.answeredAtOnce = isPossible ? asked : null;
+  }
+
+  onRefused(leader: NodeView, _reason: string, asked: Asked): void {
+    if (asked !== this.answeredAtOnce || asked.wanted?.type !== 'leader' || leader.role !== 'leader') return;
+    this.blameLeader(leader, 'transfer-refused', 'refused', asked.wanted.node, this.context.moment.event);
+  }
+
+  onTransfer(leader: NodeView, target: NodeId | null): void {
+    const { id, currentTerm, role } = leader;
+    if (target !== null) {
+      const mustSucceed = this.isHealed && hasWholeLog(this.nodes.get(target), leader);
+      this.underWay.set(id, mustSucceed ? { target, term: currentTerm, event: this.context.moment.event } : null);
+      return;
+    }
+    const transfer = this.underWay.get(id);
+    this.underWay.delete(id);
+    if (transfer?.term !== currentTerm || role !== 'leader') return;
+    this.blameLeader(leader, 'transfer-given-up', 'gave up', transfer.target, transfer.event);
+  }
+
+  onVote({ id, currentTerm, votedFor, configuration }: NodeView): void {
+    if (this.election?.target !== votedFor || currentTerm !== this.election.term + 1) return;
+    this.election.votes.push(id);
+    if (isQuorum(configuration, this.election.votes)) this.election = null;
+  }
+
+  onRole(node: NodeView): void {
+    if (!this.isHealed || (node.role === 'follower' && node.id !== this.election?.target)) return;
+    if (this.election !== null && node.role !== 'leader') this.judge(this.election);
+    this.election = node.role === 'candidate' ? this.electionOf(node) : null;
+  }
 
   /** Null unless this candidate is the target of a transfer, and a majority can vote for it. */
-  function electionOf(candidate: NodeView): Election | null {
+  private electionOf(candidate: NodeView): Election | null {
     const { id, currentTerm, configuration } = candidate;
-    const transfer = [...underWay.values()].find((each) => each?.target === id && each.term === currentTerm - 1);
-    const others = [...nodes.values()].filter((node) => node !== candidate && node.up);
+    const transfer = [...this.underWay.values()].find((each) => each?.target === id && each.term === currentTerm - 1);
+    const others = [...this.nodes.values()].filter((node) => node !== candidate && node.up);
     if (transfer === undefined || transfer === null || others.some((node) => node.currentTerm >= currentTerm)) return null;
     const willing = others.filter((node) => hasWholeLog(node, candidate)).map((node) => node.id);
-    return isQuorum(configuration, [id, ...willing]) ? { begunUs: moment.nowUs, votes: [id], ...transfer } : null;
+    return isQuorum(configuration, [id, ...willing]) ? { begunUs: this.context.moment.nowUs, votes: [id], ...transfer } : null;
   }
 
   /** The election has ended without a winner, or another one begins. */
-  function judge({ target, term, event, begunUs }: Election): void {
-    const waitedUs = moment.nowUs - begunUs;
-    if (waitedUs < electionUs) return;
+  private judge({ target, term, event, begunUs }: Election): void {
+    const waitedUs = this.context.moment.nowUs - begunUs;
+    if (waitedUs < this.electionUs) return;
     const message = `The leader of term ${term} handed over to node ${target}, but after ${waitedUs / 1000} ms no `
       + `majority had voted for it. It had the leader's whole log and no rival, and no fault occurred.`;
-    tell('target-not-elected', message, target, event);
+    this.tell('target-not-elected', message, target, event);
   }
 
-  function blameLeader(
+  private blameLeader(
     { id, currentTerm }: NodeView, clause: string, did: string, target: NodeId, event: number,
   ): void {
     const message = `Node ${id}, the leader of term ${currentTerm}, ${did} the transfer of its leadership to node `
       + `${target}. But node ${target} was running and had the leader's whole log, and no fault occurred.`;
-    tell(clause, message, id, event);
+    this.tell(clause, message, id, event);
   }
 
-  function tell(clause: string, message: string, node: NodeId, event: number): void {
+  private tell(clause: string, message: string, node: NodeId, event: number): void {
     const source = 'dissertation §3.10';
-    report({ checker, clause, kinds: ['transfer'], message, source, node, involves: known(event), awaitedSince: event });
+    this.context.report({ checker: this, clause, kinds: ['transfer'], message, source, node, involves: known(event), awaitedSince: event });
   }
-  return checker;
 }
 
 /** A leader may refuse a transfer while it changes the members. */

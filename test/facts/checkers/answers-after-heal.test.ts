@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
-import { answersAfterHeal } from '../../../src/facts/checkers/answers-after-heal.ts';
+import { AnswersAfterHeal } from '../../../src/facts/checkers/answers-after-heal.ts';
 import { asks, type FakeNode, History } from '../../support/history.ts';
 
 const LIMIT_US = 1000;
 
 function cluster(): { readonly history: History; readonly nodes: readonly FakeNode[] } {
-  const history = new History([(context) => answersAfterHeal(context, LIMIT_US)]);
+  const history = new History([(context) => new AnswersAfterHeal(context, LIMIT_US)]);
   return { history, nodes: [1, 2, 3].map((id) => history.node(id, [1])) };
 }
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { changesTakeEffect } from '../../../src/facts/checkers/changes-take-effect.ts';
+import { ChangesTakeEffect } from '../../../src/facts/checkers/changes-take-effect.ts';
 import type { Wanted } from '../../../src/facts/views.ts';
 import { asks, History } from '../../support/history.ts';
 
 /** Node 1 leads, and acknowledges a request at index 1. There, node 4 became a learner; a later entry removes it again. */
 function acknowledged(wanted: Wanted | null): History {
-  const history = new History([changesTakeEffect]);
+  const history = new History([ChangesTakeEffect]);
   const leader = history.node(1);
   history.lead(leader, 1, [1, 2]);
   history.configure(leader, { voters: [1, 2, 3], oldVoters: null, learners: [4] });

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { commitIsJustified } from '../../../src/facts/checkers/commit-is-justified.ts';
+import { CommitIsJustified } from '../../../src/facts/checkers/commit-is-justified.ts';
 import { configuration, History } from '../../support/history.ts';
 
 const FIVE = [1, 2, 3, 4, 5];
 
 test('a leader commits an entry of its own term that a majority holds, and older ones with it', () => {
-  const history = new History([commitIsJustified]);
+  const history = new History([CommitIsJustified]);
   const [a, b] = [history.node(1, [1, 1]), history.node(2, [1, 1])];
   history.lead(a, 2, [1, 2]);
   history.append(a, 2);
@@ -19,7 +19,7 @@ test('a leader commits an entry of its own term that a majority holds, and older
 });
 
 test('a leader may commit before its own disk has the entry, when a majority of others has it', () => {
-  const history = new History([commitIsJustified]);
+  const history = new History([CommitIsJustified]);
   const [a, b, c] = [history.node(1), history.node(2), history.node(3)];
   history.lead(a, 2, [1, 2]);
   for (const node of [a, b, c]) {
@@ -33,7 +33,7 @@ test('a leader may commit before its own disk has the entry, when a majority of 
 });
 
 test('an acknowledgement may arrive when its sender has lost or replaced the entry: it has held it', () => {
-  const history = new History([commitIsJustified]);
+  const history = new History([CommitIsJustified]);
   const [a, b] = [history.node(1), history.node(2)];
   history.lead(a, 2, [1, 2]);
   history.append(a, 2);
@@ -48,7 +48,7 @@ test('an acknowledgement may arrive when its sender has lost or replaced the ent
 });
 
 test('a follower commits what it is told, and is not judged', () => {
-  const history = new History([commitIsJustified]);
+  const history = new History([CommitIsJustified]);
   const a = history.node(1, [1, 1]);
   history.term(a, 5);
   history.commit(a, 2);
@@ -56,7 +56,7 @@ test('a follower commits what it is told, and is not judged', () => {
 });
 
 test('Figure 8 (c): an entry of an older term on a majority is not committed', () => {
-  const history = new History([commitIsJustified]);
+  const history = new History([CommitIsJustified]);
   const s1 = history.node(1, [1, 2], FIVE);
   history.node(2, [1, 2], FIVE);
   history.node(3, [1, 2], FIVE);
@@ -67,7 +67,7 @@ test('Figure 8 (c): an entry of an older term on a majority is not committed', (
 });
 
 test('an entry that only a minority holds is not committed; memory does not count', () => {
-  const history = new History([commitIsJustified]);
+  const history = new History([CommitIsJustified]);
   const [a, b] = [history.node(1), history.node(2)];
   history.lead(a, 1, [1, 2]);
   history.append(a, 1);
@@ -79,7 +79,7 @@ test('an entry that only a minority holds is not committed; memory does not coun
 });
 
 test('holding another log with an entry of that index and term does not count', () => {
-  const history = new History([commitIsJustified]);
+  const history = new History([CommitIsJustified]);
   const a = history.node(1, [1]);
   history.node(2, [[1, 'else'], 2]);
   history.lead(a, 2, [1, 2]);
@@ -90,7 +90,7 @@ test('holding another log with an entry of that index and term does not count', 
 });
 
 test('nodes that have no vote do not count', () => {
-  const history = new History([commitIsJustified]);
+  const history = new History([CommitIsJustified]);
   const a = history.node(1, [], [1, 2, 3]);
   const b = history.node(9);
   history.lead(a, 1, [1, 2]);
@@ -105,7 +105,7 @@ test('nodes that have no vote do not count', () => {
 
 test('in the step that replaces the configuration, a majority of the previous voters is enough', () => {
   for (const [replaced, clauses] of [[configuration([1, 2, 3]), []], [null, ['not-on-a-quorum[commit]']]] as const) {
-    const history = new History([commitIsJustified]);
+    const history = new History([CommitIsJustified]);
     const [a, b] = [history.node(1, [1]), history.node(2, [1])];
     history.lead(a, 1, [1, 2]);
     for (const node of [a, b]) history.holds(node, 1);
@@ -116,7 +116,7 @@ test('in the step that replaces the configuration, a majority of the previous vo
 });
 
 test('a voter that got the prefix in a snapshot holds it', () => {
-  const history = new History([commitIsJustified]);
+  const history = new History([CommitIsJustified]);
   const [a, b] = [history.node(1, [1, 1]), history.node(2)];
   history.commit(a, 2);
   history.apply(a);
@@ -140,7 +140,7 @@ test('while the configuration is joint, a majority of both halves must hold it',
     [[1, 4, 5, 6], ['not-on-both-quorums[commit]']],
     [[1, 2, 3], ['not-on-both-quorums[commit]']],
   ] as const) {
-    const history = new History([commitIsJustified]);
+    const history = new History([CommitIsJustified]);
     const nodes = [1, 2, 3, 4, 5, 6].map((id) => history.node(id));
     const [a] = nodes;
     if (a === undefined) throw new Error('no nodes');
@@ -161,7 +161,7 @@ test('a leader that goes on to the next configuration has had the one before on 
     [[1, 2, 4], []],
     [[1, 2], ['not-on-both-quorums[configuration]']],
   ] as const) {
-    const history = new History([commitIsJustified]);
+    const history = new History([CommitIsJustified]);
     const nodes = [1, 2, 4].map((id) => history.node(id));
     const [a] = nodes;
     if (a === undefined) throw new Error('no nodes');

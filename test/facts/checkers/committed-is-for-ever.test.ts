@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { committedIsForEver } from '../../../src/facts/checkers/committed-is-for-ever.ts';
+import { CommittedIsForEver } from '../../../src/facts/checkers/committed-is-for-ever.ts';
 import { History } from '../../support/history.ts';
 
 test('nodes that commit the same log at different times are fine', () => {
-  const history = new History([committedIsForEver]);
+  const history = new History([CommittedIsForEver]);
   const [a, b] = [history.node(1, [1, 2, 2]), history.node(2, [1, 2])];
   history.commit(a, 2);
   history.commit(b, 1);
@@ -13,7 +13,7 @@ test('nodes that commit the same log at different times are fine', () => {
 });
 
 test('a commit index that restarts low after a crash is fine, and so is an entry that the crash took from memory', () => {
-  const history = new History([committedIsForEver]);
+  const history = new History([CommittedIsForEver]);
   const a = history.node(1, [1, 2, 2]);
   history.commit(a, 3);
   history.restart(a, 2);
@@ -24,7 +24,7 @@ test('a commit index that restarts low after a crash is fine, and so is an entry
 });
 
 test('one step may replace uncommitted entries and commit those that came for them', () => {
-  const history = new History([committedIsForEver]);
+  const history = new History([CommittedIsForEver]);
   const a = history.node(1, [1, 1, 1]);
   history.commit(a, 1);
   history.term(a, 3);
@@ -36,14 +36,14 @@ test('one step may replace uncommitted entries and commit those that came for th
 });
 
 test('another log committed at the same index is found', () => {
-  const history = new History([committedIsForEver]);
+  const history = new History([CommittedIsForEver]);
   history.commit(history.node(1, [1, 2, 2]), 2);
   history.commit(history.node(2, [1, 3]), 2);
   expect(history.clauses).toEqual(['committed-twice[commit]']);
 });
 
 test('a living node that drops what it knows as committed is found', () => {
-  const history = new History([committedIsForEver]);
+  const history = new History([CommittedIsForEver]);
   const a = history.node(1, [1, 2, 2]);
   history.commit(a, 2);
   history.truncate(a, 2);
@@ -51,7 +51,7 @@ test('a living node that drops what it knows as committed is found', () => {
 });
 
 test('an installed snapshot takes the place of the log, committed or not', () => {
-  const history = new History([committedIsForEver]);
+  const history = new History([CommittedIsForEver]);
   const [a, b] = [history.node(1, [1, 2, 2]), history.node(2, [1, 1, 1])];
   history.commit(a, 3);
   history.commit(b, 1);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { committedOnQuorum } from '../../../src/facts/checkers/committed-on-quorum.ts';
+import { CommittedOnQuorum } from '../../../src/facts/checkers/committed-on-quorum.ts';
 import { configuration, type FakeNode, History } from '../../support/history.ts';
 
 interface Cluster {
@@ -9,7 +9,7 @@ interface Cluster {
 }
 
 function cluster(logs: readonly (readonly number[])[]): Cluster {
-  const history = new History([committedOnQuorum]);
+  const history = new History([CommittedOnQuorum]);
   const nodes = logs.map((log, i) => history.node(i + 1, log));
   const [first] = nodes;
   if (first === undefined) throw new Error('no nodes');
@@ -88,7 +88,7 @@ test('a snapshot that is not durable yet takes nothing away of what it stands fo
     history.holds(b, held);
     // Index 3 is committed and written, and a snapshot up to there in its place; neither is durable on this disk.
     b.commitIndex = 3;
-    history.checks.ghosts.listener.onCommit?.(b, 0, false);
+    history.checks.ghosts.onCommit(b, 0);
     b.journal.log.items = b.log.items.slice(0, 3);
     b.journal.log.base = 3;
     history.commit(a, 2);
@@ -106,7 +106,7 @@ test('while a configuration is joint, either half suffices to keep the others fr
     const previous = first.configuration;
     first.configuration = configuration([3, 4, 5], { index: 2, oldVoters: [1, 2, 3] });
     first.commitIndex = 2;
-    history.checks.ghosts.listener.onCommit?.(first, 0, false);
+    history.checks.ghosts.onCommit(first, 0);
     history.checks.facts.onConfiguration(first, previous, first.configuration);
     expect(history.clauses).toEqual(clauses);
   }

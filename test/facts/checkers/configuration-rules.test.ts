@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { configurationRules } from '../../../src/facts/checkers/configuration-rules.ts';
+import { ConfigurationRules } from '../../../src/facts/checkers/configuration-rules.ts';
 import { configuration, type FakeNode, History } from '../../support/history.ts';
 
 /** A leader of term 2 that has committed an entry of its term. */
 function leading(voters: readonly number[] = [1, 2, 3]): { history: History; leader: FakeNode } {
-  const history = new History([configurationRules]);
+  const history = new History([ConfigurationRules]);
   const leader = history.node(1, [1], voters);
   history.lead(leader, 2, [1, 2]);
   history.append(leader, 2);
@@ -36,7 +36,7 @@ test('a second change before the first is committed is found', () => {
 });
 
 test('a change before an entry of the leader\'s own term is committed is found (erratum of 2015)', () => {
-  const history = new History([configurationRules]);
+  const history = new History([ConfigurationRules]);
   const leader = history.node(1, [1]);
   history.commit(leader, 1);
   history.lead(leader, 2, [1, 2]);
@@ -73,7 +73,7 @@ test('a node that goes by another configuration than the newest in its log is fo
 });
 
 test('what a follower appends was judged when it was made', () => {
-  const history = new History([configurationRules]);
+  const history = new History([ConfigurationRules]);
   const follower = history.node(2, [1]);
   history.configure(follower, configuration([1, 2]));
   history.configure(follower, configuration([4, 5]));

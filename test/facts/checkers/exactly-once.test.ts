@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { definiteAnswers } from '../../../src/facts/checkers/definite-answers.ts';
-import { exactlyOnce } from '../../../src/facts/checkers/exactly-once.ts';
+import { DefiniteAnswers } from '../../../src/facts/checkers/definite-answers.ts';
+import { ExactlyOnce } from '../../../src/facts/checkers/exactly-once.ts';
 import { asks, History } from '../../support/history.ts';
 
 const once = asks({ session: 3, sequence: 1 });
 
 test('a command of a session takes effect on all nodes at one index, and a repetition without effect is answered the same', () => {
-  const history = new History([exactlyOnce, definiteAnswers]);
+  const history = new History([ExactlyOnce, DefiniteAnswers]);
   const [a, b] = [history.node(1), history.node(2)];
   for (const node of [a, b]) {
     history.checks.facts.onEffect(node, 5, once, true);
@@ -21,7 +21,7 @@ test('a command of a session takes effect on all nodes at one index, and a repet
 });
 
 test('a command of a session that takes effect a second time is found, on whichever node', () => {
-  const history = new History([exactlyOnce]);
+  const history = new History([ExactlyOnce]);
   const [a, b] = [history.node(1), history.node(2)];
   history.checks.facts.onEffect(a, 5, once, true);
   history.checks.facts.onEffect(b, 8, { ...once }, true);
@@ -32,7 +32,7 @@ test.each([
   ['answered-another-index', 8, 'x'],
   ['answered-another-value', 5, 'y'],
 ] as const)('%s is found', (clause, index, value) => {
-  const history = new History([exactlyOnce]);
+  const history = new History([ExactlyOnce]);
   const a = history.node(1);
   history.checks.facts.onEffect(a, 5, once, true);
   history.checks.facts.onAcknowledged(a, 5, true, once, 'x');
@@ -41,14 +41,14 @@ test.each([
 });
 
 test('an answer to what has not taken effect at all is found', () => {
-  const history = new History([exactlyOnce]);
+  const history = new History([ExactlyOnce]);
   history.checks.facts.onAcknowledged(history.node(1), 5, true, once, null);
   expect(history.clauses).toEqual(['answered-another-index[reply]']);
 });
 
 test('what failed for certain never takes effect, neither later nor before', () => {
   for (const [clause, isLater] of [['took-effect-after-failing[apply]', true], ['failed-after-taking-effect[reply]', false]] as const) {
-    const history = new History([definiteAnswers]);
+    const history = new History([DefiniteAnswers]);
     const a = history.node(1);
     const asked = asks();
     if (isLater) history.checks.facts.onFailed(asked);
@@ -59,7 +59,7 @@ test('what failed for certain never takes effect, neither later nor before', () 
 });
 
 test('what ended well, or was applied without effect, or was asked by no client, may be applied', () => {
-  const history = new History([definiteAnswers]);
+  const history = new History([DefiniteAnswers]);
   const a = history.node(1);
   const [well, refused] = [asks(), asks({ number: 2 })];
   history.checks.facts.onEffect(a, 5, well, true);

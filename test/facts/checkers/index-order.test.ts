@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { indexOrder } from '../../../src/facts/checkers/index-order.ts';
+import { IndexOrder } from '../../../src/facts/checkers/index-order.ts';
 import { configuration, type FakeNode, History } from '../../support/history.ts';
 
 function stepped(changes: readonly Partial<FakeNode>[]): History {
-  const history = new History([indexOrder]);
+  const history = new History([IndexOrder]);
   const a = history.node(1, [1, 1, 1]);
   for (const change of changes) history.checks.facts.onStep(Object.assign(a, change));
   return history;
@@ -15,7 +15,7 @@ function upTo(index: number): FakeNode['snapshot'] {
 
 test('a log that starts behind its snapshot is fine, one that starts behind more is found', () => {
   for (const [index, clauses] of [[2, []], [1, ['compacted-beyond-snapshot[step]']]] as const) {
-    const history = new History([indexOrder]);
+    const history = new History([IndexOrder]);
     const a = history.node(1, [1, 1, 1]);
     a.log.base = 2;
     history.checks.facts.onStep(Object.assign(a, { commitIndex: 3, lastApplied: 3, snapshot: upTo(index) }));

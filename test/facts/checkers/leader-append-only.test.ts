@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { leaderAppendOnly } from '../../../src/facts/checkers/leader-append-only.ts';
+import { LeaderAppendOnly } from '../../../src/facts/checkers/leader-append-only.ts';
 import { History } from '../../support/history.ts';
 
 test('a leader appends, and truncates once it is a follower', () => {
-  const history = new History([leaderAppendOnly]);
+  const history = new History([LeaderAppendOnly]);
   const a = history.node(1, [1]);
   history.lead(a, 2, [1, 2]);
   history.append(a, 2, 2);
@@ -14,7 +14,7 @@ test('a leader appends, and truncates once it is a follower', () => {
 });
 
 test('what a crash takes from a leader is not the leader\'s doing', () => {
-  const history = new History([leaderAppendOnly]);
+  const history = new History([LeaderAppendOnly]);
   const a = history.node(1, [1]);
   history.lead(a, 2, [1, 2]);
   history.append(a, 2, 2);
@@ -23,7 +23,7 @@ test('what a crash takes from a leader is not the leader\'s doing', () => {
 });
 
 test('a leader that drops its own entries is found', () => {
-  const history = new History([leaderAppendOnly]);
+  const history = new History([LeaderAppendOnly]);
   const a = history.node(1, [1, 1]);
   history.lead(a, 2, [1, 2]);
   history.truncate(a, 2);
@@ -31,7 +31,7 @@ test('a leader that drops its own entries is found', () => {
 });
 
 test('a leader that appends an entry of another term is found', () => {
-  const history = new History([leaderAppendOnly]);
+  const history = new History([LeaderAppendOnly]);
   const a = history.node(1, [1, 1]);
   history.lead(a, 2, [1, 2]);
   history.append(a, 1);

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { leaderCompleteness } from '../../../src/facts/checkers/leader-completeness.ts';
+import { LeaderCompleteness } from '../../../src/facts/checkers/leader-completeness.ts';
 import { History } from '../../support/history.ts';
 
 test('a new leader that has all that was committed is fine, with more of its own', () => {
-  const history = new History([leaderCompleteness]);
+  const history = new History([LeaderCompleteness]);
   const [a, b] = [history.node(1, [1]), history.node(2, [1, 1, 1])];
   history.lead(a, 2, [1, 2]);
   history.commit(a, 1);
@@ -12,7 +12,7 @@ test('a new leader that has all that was committed is fine, with more of its own
 });
 
 test('a new leader whose log ends before what was committed is found', () => {
-  const history = new History([leaderCompleteness]);
+  const history = new History([LeaderCompleteness]);
   const [a, b] = [history.node(1, [1, 1]), history.node(2, [1])];
   history.lead(a, 2, [1, 2]);
   history.commit(a, 2);
@@ -22,7 +22,7 @@ test('a new leader whose log ends before what was committed is found', () => {
 });
 
 test('a new leader that has something else where something was committed is found', () => {
-  const history = new History([leaderCompleteness]);
+  const history = new History([LeaderCompleteness]);
   const [a, b] = [history.node(1, [1, 2]), history.node(2, [1, 3, 3])];
   history.lead(a, 4, [1, 2]);
   history.commit(a, 2);
@@ -31,7 +31,7 @@ test('a new leader that has something else where something was committed is foun
 });
 
 test('a leader of an old term that is crowned late owes nothing to what newer terms have committed', () => {
-  const history = new History([leaderCompleteness]);
+  const history = new History([LeaderCompleteness]);
   const [a, b] = [history.node(1, [1]), history.node(2, [1])];
   history.lead(a, 5, [1, 3]);
   history.append(a, 5);
@@ -41,7 +41,7 @@ test('a leader of an old term that is crowned late owes nothing to what newer te
 });
 
 test('but it owes what was committed in terms below its own', () => {
-  const history = new History([leaderCompleteness]);
+  const history = new History([LeaderCompleteness]);
   const [old, a, b] = [history.node(1, [1, 1]), history.node(2, [1, 1]), history.node(3, [1])];
   history.lead(old, 2, [1, 2]);
   history.commit(old, 2);
@@ -53,7 +53,7 @@ test('but it owes what was committed in terms below its own', () => {
 });
 
 test('a deposed leader that commits late what its successor has is fine', () => {
-  const history = new History([leaderCompleteness]);
+  const history = new History([LeaderCompleteness]);
   const [a, b] = [history.node(1, [1]), history.node(2, [1])];
   history.lead(a, 2, [1, 2]);
   history.append(a, 2);
@@ -65,7 +65,7 @@ test('a deposed leader that commits late what its successor has is fine', () => 
 });
 
 test('a deposed leader that commits late what its living successor lacks is found', () => {
-  const history = new History([leaderCompleteness]);
+  const history = new History([LeaderCompleteness]);
   const [a, b] = [history.node(1, [1]), history.node(2, [1])];
   history.lead(a, 2, [1, 2]);
   history.append(a, 2);
@@ -76,7 +76,7 @@ test('a deposed leader that commits late what its living successor lacks is foun
 });
 
 test('an index counts from the lowest term in which it was known as committed', () => {
-  const history = new History([leaderCompleteness]);
+  const history = new History([LeaderCompleteness]);
   const [a, b, c] = [history.node(1, [1, 2]), history.node(2, [1, 2]), history.node(3, [1])];
   history.lead(a, 2, [1, 2]);
   history.lead(b, 4, [2, 3]);
@@ -88,7 +88,7 @@ test('an index counts from the lowest term in which it was known as committed', 
 });
 
 test('a leader\'s snapshot holds what was committed up to its index', () => {
-  const history = new History([leaderCompleteness]);
+  const history = new History([LeaderCompleteness]);
   const [a, b] = [history.node(1, [1, 1]), history.node(2)];
   history.commit(a, 2);
   history.apply(a);

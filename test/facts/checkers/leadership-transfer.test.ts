@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { leadershipTransfer } from '../../../src/facts/checkers/leadership-transfer.ts';
+import { LeadershipTransfer } from '../../../src/facts/checkers/leadership-transfer.ts';
 import { asks, type FakeNode, History } from '../../support/history.ts';
 
 interface Cluster {
@@ -10,7 +10,7 @@ interface Cluster {
 
 /** Node 1 leads term 1 and has committed two entries, of which node 2 has as many as are given. */
 function cluster(held: number): Cluster {
-  const history = new History([leadershipTransfer]);
+  const history = new History([LeadershipTransfer]);
   const leader = history.node(1, [1, 1]);
   const heir = history.node(2, [1, 1].slice(0, held));
   history.node(3, [1, 1]);

@@ -1,6 +1,6 @@
 /** What clients saw of a run, judged at its end: who is answered, who is left in doubt, and what that explains. */
 import { describe, expect, test } from 'vitest';
-import { linearizability } from '../../../src/facts/checkers/linearizability.ts';
+import { Linearizability } from '../../../src/facts/checkers/linearizability.ts';
 import type { Asked } from '../../../src/facts/views.ts';
 import type { Call } from '../../../src/history/judge/models.ts';
 import { asks, History } from '../../support/history.ts';
@@ -10,7 +10,7 @@ const get = (way: Asked['way'] = 'readIndex', atLeast = 0): Partial<Asked> =>
   ({ kind: 'read', way, atLeast, call: { type: 'read', key: 'x' } satisfies Call });
 
 class Clients {
-  private readonly history = new History([linearizability]);
+  private readonly history = new History([Linearizability]);
   private number = 0;
 
   ask(client: number, what: Partial<Asked>): Asked {

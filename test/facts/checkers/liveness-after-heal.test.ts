@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { livenessAfterHeal } from '../../../src/facts/checkers/liveness-after-heal.ts';
+import { LivenessAfterHeal } from '../../../src/facts/checkers/liveness-after-heal.ts';
 import { asks, configuration, type FakeNode, History } from '../../support/history.ts';
 
 /** A healed cluster of three with a leader, equal logs and both probes done. */
 function recovered(): { history: History; nodes: readonly FakeNode[]; leader: FakeNode } {
-  const history = new History([(context) => livenessAfterHeal(context, 500)]);
+  const history = new History([(context) => new LivenessAfterHeal(context, 500)]);
   const nodes = [1, 2, 3].map((id) => history.node(id, [1, 1]));
   const [leader] = nodes;
   if (leader === undefined) throw new Error('no nodes');
@@ -62,7 +62,7 @@ test.each<[string, (leader: FakeNode, other: FakeNode, history: History) => void
 });
 
 test.each(['read', 'write'] as const)('a %s that never succeeds is what is missing', (missing) => {
-  const history = new History([(context) => livenessAfterHeal(context, 500)]);
+  const history = new History([(context) => new LivenessAfterHeal(context, 500)]);
   const a = history.node(1, [], [1]);
   history.lead(a, 1, [1]);
   if (missing === 'write') history.checks.facts.onProbe('read');

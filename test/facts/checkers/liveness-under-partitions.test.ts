@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { livenessUnderPartitions } from '../../../src/facts/checkers/liveness-under-partitions.ts';
+import { LivenessUnderPartitions } from '../../../src/facts/checkers/liveness-under-partitions.ts';
 import { type FakeNode, History } from '../../support/history.ts';
 
 const SPAN_US = 1_000;
@@ -7,7 +7,7 @@ const LATE_US = SPAN_US;
 
 /** Three nodes, of which 1 and 3 don't hear each other; all have had a message since. */
 function parted(): { history: History; nodes: readonly FakeNode[] } {
-  const history = new History([(context) => livenessUnderPartitions(context, SPAN_US, LATE_US)]);
+  const history = new History([(context) => new LivenessUnderPartitions(context, SPAN_US, LATE_US)]);
   const nodes = [1, 2, 3].map((id) => history.node(id));
   history.checks.facts.onLink(1, 3, false);
   history.checks.facts.onLink(3, 1, false);
@@ -144,7 +144,7 @@ test('a lead that is lost again and again is found', () => {
 
 /** Of three nodes, the last leader 1 can reach node 2, and both lost contact for a short time. */
 function leaderLost(returnsWithinUs: number): { history: History; nodes: readonly FakeNode[] } {
-  const history = new History([(context) => livenessUnderPartitions(context, SPAN_US, LATE_US, returnsWithinUs)]);
+  const history = new History([(context) => new LivenessUnderPartitions(context, SPAN_US, LATE_US, returnsWithinUs)]);
   const nodes = [1, 2, 3].map((id) => history.node(id));
   const [one] = nodes;
   if (one === undefined) throw new Error('no node');

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { noAcknowledgedWriteLost } from '../../../src/facts/checkers/no-acknowledged-write-lost.ts';
+import { NoAcknowledgedWriteLost } from '../../../src/facts/checkers/no-acknowledged-write-lost.ts';
 import { asks, configuration, History } from '../../support/history.ts';
 
 test('answers about committed positions are fine, and at the end a majority suffices', () => {
-  const history = new History([noAcknowledgedWriteLost]);
+  const history = new History([NoAcknowledgedWriteLost]);
   const [a, b, c] = [history.node(1, [1, 1]), history.node(2, [1, 1]), history.node(3)];
   history.commit(a, 2);
   history.checks.facts.onAcknowledged(a, 2, true, asks(), null);
@@ -13,7 +13,7 @@ test('answers about committed positions are fine, and at the end a majority suff
 });
 
 test('a node that is down may hold it, and a run that was cut short is not judged', () => {
-  const history = new History([noAcknowledgedWriteLost]);
+  const history = new History([NoAcknowledgedWriteLost]);
   const [a, b, c] = [history.node(1, [1]), history.node(2), history.node(3)];
   history.commit(a, 1);
   history.checks.facts.onAcknowledged(a, 1, true, asks(), null);
@@ -24,7 +24,7 @@ test('a node that is down may hold it, and a run that was cut short is not judge
 });
 
 test('an answer about a position that was never committed is found', () => {
-  const history = new History([noAcknowledgedWriteLost]);
+  const history = new History([NoAcknowledgedWriteLost]);
   const a = history.node(1, [1, 1]);
   history.commit(a, 1);
   history.checks.facts.onAcknowledged(a, 2, true, asks(), null);
@@ -32,7 +32,7 @@ test('an answer about a position that was never committed is found', () => {
 });
 
 test('an answer from a log that is not the committed one is found', () => {
-  const history = new History([noAcknowledgedWriteLost]);
+  const history = new History([NoAcknowledgedWriteLost]);
   const [a, b] = [history.node(1, [1, 2]), history.node(2, [1, 3])];
   history.commit(a, 2);
   history.commit(b, 2);
@@ -41,7 +41,7 @@ test('an answer from a log that is not the committed one is found', () => {
 });
 
 test('an acknowledged operation that no majority can hold at the end is found', () => {
-  const history = new History([noAcknowledgedWriteLost]);
+  const history = new History([NoAcknowledgedWriteLost]);
   const [a, b, c] = [history.node(1, [1, 1]), history.node(2, [1]), history.node(3, [1, [1, 'else']])];
   history.commit(a, 2);
   history.checks.facts.onAcknowledged(a, 2, true, asks(), null);
@@ -51,7 +51,7 @@ test('an acknowledged operation that no majority can hold at the end is found', 
 
 test('half of the voters may hold it only if the previous voters may have committed it', () => {
   for (const [committedByNewVoters, clauses] of [[true, ['lost-at-the-end[end]']], [false, []]] as const) {
-    const history = new History([(context) => noAcknowledgedWriteLost(context, committedByNewVoters)]);
+    const history = new History([(context) => new NoAcknowledgedWriteLost(context, committedByNewVoters)]);
     const [a, b] = [history.node(1, [1]), history.node(2)];
     history.commit(a, 1);
     history.checks.facts.onAcknowledged(a, 1, true, asks(), null);
@@ -63,7 +63,7 @@ test('half of the voters may hold it only if the previous voters may have commit
 });
 
 test('an answer that names the place of another operation is found', () => {
-  const history = new History([noAcknowledgedWriteLost]);
+  const history = new History([NoAcknowledgedWriteLost]);
   const a = history.node(1, [1, 1]);
   history.commit(a, 2);
   history.checks.facts.onAcknowledged(a, 2, false, asks(), null);
@@ -71,7 +71,7 @@ test('an answer that names the place of another operation is found', () => {
 });
 
 test('what a snapshot stands for is not lost, and members of the newest configuration are who counts', () => {
-  const history = new History([noAcknowledgedWriteLost]);
+  const history = new History([NoAcknowledgedWriteLost]);
   const [a, b, c] = [history.node(1, [1, 1]), history.node(2), history.node(3)];
   history.commit(a, 2);
   history.apply(a);

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { oneVotePerTerm } from '../../../src/facts/checkers/one-vote-per-term.ts';
+import { OneVotePerTerm } from '../../../src/facts/checkers/one-vote-per-term.ts';
 import { configuration, History } from '../../support/history.ts';
 
 test('one vote in each term, and the same one sent again, are fine', () => {
-  const history = new History([oneVotePerTerm]);
+  const history = new History([OneVotePerTerm]);
   const [a, b, c] = [history.node(1), history.node(2), history.node(3)];
   history.grant(b, 1, 1);
   history.grant(b, 1, 1);
@@ -14,7 +14,7 @@ test('one vote in each term, and the same one sent again, are fine', () => {
 });
 
 test('a second vote in a term is found, whatever crash came between', () => {
-  const history = new History([oneVotePerTerm]);
+  const history = new History([OneVotePerTerm]);
   const voter = history.node(2);
   history.grant(voter, 3, 1);
   history.restart(voter, 0);
@@ -23,7 +23,7 @@ test('a second vote in a term is found, whatever crash came between', () => {
 });
 
 test('a candidate that lost its own vote in a crash before it was tallied may vote for another', () => {
-  const history = new History([oneVotePerTerm]);
+  const history = new History([OneVotePerTerm]);
   const [a, b] = [history.node(1), history.node(2)];
   history.role(a, 'candidate', 4);
   history.restart(a, 0, 3);
@@ -33,7 +33,7 @@ test('a candidate that lost its own vote in a crash before it was tallied may vo
 });
 
 test('a leader whose own vote is not among its votes has not spent it', () => {
-  const history = new History([oneVotePerTerm]);
+  const history = new History([OneVotePerTerm]);
   const a = history.node(1);
   history.grant(history.node(2), 4, 1);
   history.grant(history.node(3), 4, 1);
@@ -44,7 +44,7 @@ test('a leader whose own vote is not among its votes has not spent it', () => {
 });
 
 test('a candidate that counts its own vote, having granted it to another, is found', () => {
-  const history = new History([oneVotePerTerm]);
+  const history = new History([OneVotePerTerm]);
   const a = history.node(1);
   history.grant(a, 2, 3);
   history.role(a, 'candidate', 2);
@@ -53,7 +53,7 @@ test('a candidate that counts its own vote, having granted it to another, is fou
 });
 
 test('a candidate that has counted its own vote, did not win, and grants it to another is found', () => {
-  const history = new History([oneVotePerTerm]);
+  const history = new History([OneVotePerTerm]);
   const a = history.node(1);
   history.role(a, 'candidate', 2);
   history.checks.facts.onVoteCounted(a, a.id, [a.id]);
@@ -62,7 +62,7 @@ test('a candidate that has counted its own vote, did not win, and grants it to a
 });
 
 test('a leader that had granted its own vote to another has no quorum', () => {
-  const history = new History([oneVotePerTerm]);
+  const history = new History([OneVotePerTerm]);
   const a = history.node(1);
   history.grant(a, 2, 3);
   history.grant(history.node(2), 2, 1);
@@ -71,7 +71,7 @@ test('a leader that had granted its own vote to another has no quorum', () => {
 });
 
 test('half of an even number of voters is no quorum', () => {
-  const history = new History([oneVotePerTerm]);
+  const history = new History([OneVotePerTerm]);
   const voters = [1, 2, 3, 4];
   const a = history.node(1, [], voters);
   history.grant(history.node(2, [], voters), 2, 1);
@@ -80,7 +80,7 @@ test('half of an even number of voters is no quorum', () => {
 });
 
 test('one vote counted twice is one vote', () => {
-  const history = new History([oneVotePerTerm]);
+  const history = new History([OneVotePerTerm]);
   const voters = [1, 2, 3, 4, 5];
   const a = history.node(1, [], voters);
   history.grant(history.node(2, [], voters), 2, 1);
@@ -89,7 +89,7 @@ test('one vote counted twice is one vote', () => {
 });
 
 test('a vote of an older term is no vote in this one', () => {
-  const history = new History([oneVotePerTerm]);
+  const history = new History([OneVotePerTerm]);
   const a = history.node(1);
   history.grant(history.node(2), 1, 1);
   history.lead(a, 2, [1, 2]);
@@ -98,7 +98,7 @@ test('a vote of an older term is no vote in this one', () => {
 
 test('while the configuration is joint, a leader needs a majority of both halves', () => {
   for (const [votes, clauses] of [[[1, 2, 4, 5], []], [[1, 2, 4], ['no-quorum[becomeLeader]']], [[4, 5, 6, 1], ['no-quorum[becomeLeader]']]] as const) {
-    const history = new History([oneVotePerTerm]);
+    const history = new History([OneVotePerTerm]);
     const a = history.node(1);
     a.configuration = configuration([4, 5, 6], { oldVoters: [1, 2, 3] });
     for (const id of votes) if (id !== 1) history.grant(history.node(id), 1, 1);

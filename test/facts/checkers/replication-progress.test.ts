@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { replicationProgress } from '../../../src/facts/checkers/replication-progress.ts';
+import { ReplicationProgress } from '../../../src/facts/checkers/replication-progress.ts';
 import { History } from '../../support/history.ts';
 
 test('matchIndex rises to what the follower holds', () => {
-  const history = new History([replicationProgress]);
+  const history = new History([ReplicationProgress]);
   const a = history.node(1, [1, 1]);
   history.node(2, [1, 1]);
   history.lead(a, 2, [1, 2]);
@@ -14,7 +14,7 @@ test('matchIndex rises to what the follower holds', () => {
 });
 
 test('a deposed leader may still learn what its follower held before another leader replaced it', () => {
-  const history = new History([replicationProgress]);
+  const history = new History([ReplicationProgress]);
   const [a, b] = [history.node(1, [1, 1]), history.node(2, [1, 1])];
   history.lead(a, 2, [1, 2]);
   history.term(b, 3);
@@ -26,7 +26,7 @@ test('a deposed leader may still learn what its follower held before another lea
 });
 
 test('a match that the follower has in memory only is found', () => {
-  const history = new History([replicationProgress]);
+  const history = new History([ReplicationProgress]);
   const [a, b] = [history.node(1, [1]), history.node(2)];
   b.currentTerm = 1;
   history.append(b, 1);
@@ -36,7 +36,7 @@ test('a match that the follower has in memory only is found', () => {
 });
 
 test('a match on another log is found', () => {
-  const history = new History([replicationProgress]);
+  const history = new History([ReplicationProgress]);
   const a = history.node(1, [1, 2]);
   history.node(2, [1, 1]);
   history.lead(a, 3, [1, 2]);
@@ -45,7 +45,7 @@ test('a match on another log is found', () => {
 });
 
 test('a match beyond the leader\'s own log is found', () => {
-  const history = new History([replicationProgress]);
+  const history = new History([ReplicationProgress]);
   const a = history.node(1, [1]);
   history.node(2, [1, 1]);
   history.lead(a, 2, [1, 2]);
@@ -54,7 +54,7 @@ test('a match beyond the leader\'s own log is found', () => {
 });
 
 test('a match that falls is found', () => {
-  const history = new History([replicationProgress]);
+  const history = new History([ReplicationProgress]);
   const a = history.node(1, [1, 1]);
   history.lead(a, 2, [1, 2]);
   history.checks.facts.onProgress(a, 2, 2, 1, 3);
@@ -62,7 +62,7 @@ test('a match that falls is found', () => {
 });
 
 test('a nextIndex that is not above the match is found', () => {
-  const history = new History([replicationProgress]);
+  const history = new History([ReplicationProgress]);
   const a = history.node(1, [1, 1]);
   history.lead(a, 2, [1, 2]);
   history.checks.facts.onProgress(a, 2, 2, 2, 2);
@@ -70,7 +70,7 @@ test('a nextIndex that is not above the match is found', () => {
 });
 
 test('who got a snapshot holds what it stands for, at each index', () => {
-  const history = new History([replicationProgress]);
+  const history = new History([ReplicationProgress]);
   const [a, b] = [history.node(1, [1, 1, 1]), history.node(2)];
   history.commit(a, 3);
   history.apply(a);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
-import { requestsAreAnswered } from '../../../src/facts/checkers/requests-are-answered.ts';
+import { RequestsAreAnswered } from '../../../src/facts/checkers/requests-are-answered.ts';
 import { asks, type FakeNode, History } from '../../support/history.ts';
 
 const LIMIT_US = 1000;
@@ -13,7 +13,7 @@ interface Cluster {
 
 /** A healthy cluster of three, whose leader has committed an entry of its term. */
 function cluster(): Cluster {
-  const history = new History([(context) => requestsAreAnswered(context, LIMIT_US)]);
+  const history = new History([(context) => new RequestsAreAnswered(context, LIMIT_US)]);
   const nodes = [1, 2, 3].map((id) => history.node(id, [1]));
   const leader = at(nodes, 0);
   history.lead(leader, 1, [1, 2]);

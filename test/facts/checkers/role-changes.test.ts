@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { CheckContext, Checker } from '../../../src/facts/checker.ts';
-import { roleChanges as roleChangesOf } from '../../../src/facts/checkers/role-changes.ts';
+import { RoleChanges } from '../../../src/facts/checkers/role-changes.ts';
 import { configuration, History } from '../../support/history.ts';
 
-const roleChanges = (context: CheckContext): Checker => roleChangesOf(context, null);
-const withCheckQuorum = (context: CheckContext): Checker => roleChangesOf(context, 300);
+const roleChanges = (context: CheckContext): Checker => new RoleChanges(context, null);
+const withCheckQuorum = (context: CheckContext): Checker => new RoleChanges(context, 300);
 
 test('the way of a leader: candidate, leader, follower of a higher term', () => {
   const history = new History([roleChanges]);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { standsForElection } from '../../../src/facts/checkers/stands-for-election.ts';
+import { StandsForElection } from '../../../src/facts/checkers/stands-for-election.ts';
 import { at } from '../../../src/base/assert.ts';
 import { type FakeNode, History } from '../../support/history.ts';
 
@@ -7,7 +7,7 @@ const LIMIT_US = 1000;
 
 /** Node 1 leads three nodes, and all of them have just heard of it. */
 function cluster(): { readonly history: History; readonly nodes: readonly FakeNode[] } {
-  const history = new History([(context) => standsForElection(context, LIMIT_US)]);
+  const history = new History([(context) => new StandsForElection(context, LIMIT_US)]);
   const nodes = [1, 2, 3].map((id) => history.node(id, [1]));
   history.lead(at(nodes, 0), 1, [1, 2]);
   for (const node of nodes) node.leader = 1;
@@ -64,7 +64,7 @@ test.each<[string, (history: History, nodes: readonly FakeNode[]) => void]>([
 });
 
 test('a leader need not hear from anybody until it is deposed', () => {
-  const history = new History([(context) => standsForElection(context, LIMIT_US)]);
+  const history = new History([(context) => new StandsForElection(context, LIMIT_US)]);
   const leader = history.node(1, [1], [1]);
   history.lead(leader, 1, [1]);
   history.checks.facts.onPaused(1, 100);

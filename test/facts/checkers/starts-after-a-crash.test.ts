@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { startsAfterACrash } from '../../../src/facts/checkers/starts-after-a-crash.ts';
+import { StartsAfterACrash } from '../../../src/facts/checkers/starts-after-a-crash.ts';
 import { History } from '../../support/history.ts';
 
 test.each([
@@ -7,7 +7,7 @@ test.each([
   ['synced', []],
   [undefined, []],
 ] as const)('a refusal to start with %s damage has the violations %j', (damage, clauses) => {
-  const history = new History([startsAfterACrash]);
+  const history = new History([StartsAfterACrash]);
   history.checks.facts.onRefusedToRun(1, damage);
   expect(history.clauses).toEqual(clauses);
 });

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { stateMachineSafety } from '../../../src/facts/checkers/state-machine-safety.ts';
+import { StateMachineSafety } from '../../../src/facts/checkers/state-machine-safety.ts';
 import { configuration, type FakeNode, History } from '../../support/history.ts';
 
 test('nodes that apply the same log, and apply it again after a crash, are fine', () => {
-  const history = new History([stateMachineSafety]);
+  const history = new History([StateMachineSafety]);
   const [a, b] = [history.node(1, [1, 2, 2]), history.node(2, [1, 2])];
   a.commitIndex = 3;
   history.apply(a);
@@ -16,7 +16,7 @@ test('nodes that apply the same log, and apply it again after a crash, are fine'
 });
 
 test('another entry applied at the same index is found', () => {
-  const history = new History([stateMachineSafety]);
+  const history = new History([StateMachineSafety]);
   const [a, b] = [history.node(1, [1, 2]), history.node(2, [1, 3])];
   a.commitIndex = 2;
   b.commitIndex = 2;
@@ -26,7 +26,7 @@ test('another entry applied at the same index is found', () => {
 });
 
 test('the same command from another term is another entry', () => {
-  const history = new History([stateMachineSafety]);
+  const history = new History([StateMachineSafety]);
   const [a, b] = [history.node(1, [[1, 'put']]), history.node(2, [[2, 'put']])];
   a.commitIndex = 1;
   b.commitIndex = 1;
@@ -36,7 +36,7 @@ test('the same command from another term is another entry', () => {
 });
 
 test('the same entry with another state after it is found', () => {
-  const history = new History([stateMachineSafety]);
+  const history = new History([StateMachineSafety]);
   const [a, b] = [history.node(1, [1]), history.node(2, [1])];
   history.checks.facts.onApply(a, 1, 77, 1000);
   history.checks.facts.onApply(b, 1, 77, 1001);
@@ -45,7 +45,7 @@ test('the same entry with another state after it is found', () => {
 
 /** A node that has committed and applied three entries, and another that has nothing. */
 function applied(): { history: History; node: FakeNode; other: FakeNode } {
-  const history = new History([stateMachineSafety]);
+  const history = new History([StateMachineSafety]);
   const [node, other] = [history.node(1, [1, 1, 2]), history.node(2)];
   history.commit(node, 3);
   history.apply(node);
@@ -68,7 +68,7 @@ test('a snapshot of what was applied, installed and started from again, is fine'
 
 test('a snapshot that is told before its index is applied, in one step, is judged when it is', () => {
   for (const [stateHash, clauses] of [[77, []], [78, ['snapshot-state-differs[takeSnapshot]']]] as const) {
-    const history = new History([stateMachineSafety]);
+    const history = new History([StateMachineSafety]);
     const a = history.node(1, [1]);
     history.commit(a, 1);
     history.checks.facts.onSnapshotTaken(a, { index: 1, term: 1, stateHash, configuration: a.configuration });
@@ -92,7 +92,7 @@ test.each([
 });
 
 test('the configuration of a snapshot is the newest that was committed up to its index, not a later one', () => {
-  const history = new History([stateMachineSafety]);
+  const history = new History([StateMachineSafety]);
   const a = history.node(1, [1, 1]);
   history.commit(a, 2);
   history.apply(a);

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { CheckContext } from '../../../src/facts/checker.ts';
-import { transfersSucceed } from '../../../src/facts/checkers/transfers-succeed.ts';
+import { TransfersSucceed } from '../../../src/facts/checkers/transfers-succeed.ts';
 import { asks, configuration, type FakeNode, History } from '../../support/history.ts';
 
 const ELECTION_US = 1000;
-const create = (context: CheckContext) => transfersSucceed(context, ELECTION_US);
+const create = (context: CheckContext) => new TransfersSucceed(context, ELECTION_US);
 
 interface Cluster {
   readonly history: History;
