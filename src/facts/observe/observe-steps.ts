@@ -1,6 +1,5 @@
 /** Tells the facts about one step of a node: what the node received, and what its mirror finds changed. */
-import type { Observer } from '../../kernel/observer.ts';
-import type { Effect, NodeEvent } from '../../protocol.ts';
+import type { Effect, NodeEvent, NodeId, RequestId } from '../../protocol.ts';
 import type { NodeContract } from '../contract.ts';
 import type { Facts } from '../facts.ts';
 import type { Mirrors } from './mirrors.ts';
@@ -12,14 +11,39 @@ type EventOf<Type extends NodeEvent['type']> = NodeEvent & { readonly type: Type
 /** The number of steps after which the views of the nodes are checked. */
 const CHECKED_STEPS = 100;
 
-export function observeSteps(
-  contract: NodeContract, facts: Facts, mirrors: Mirrors, requests: Requests,
-): Required<Observer>['stepped'] {
-  let steps = 0;
+export class StepObserver {
+  private readonly contract: NodeContract;
+  private readonly facts: Facts;
+  private readonly mirrors: Mirrors;
+  private readonly requests: Requests;
+  private steps = 0;
 
-  function receive(node: NodeMirror, event: EventOf<'message'>, effects: readonly Effect[]): void {
+  constructor(contract: NodeContract, facts: Facts, mirrors: Mirrors, requests: Requests) {
+    this.contract = contract;
+    this.facts = facts;
+    this.mirrors = mirrors;
+    this.requests = requests;
+  }
+
+  stepped(id: NodeId, event: NodeEvent, effects: readonly Effect[], state: unknown): void {
+    const { node } = this.mirrors.of(id);
+    if (this.steps < CHECKED_STEPS) {
+      this.steps++;
+      this.mirrors.checkView(id, state);
+    }
+    if (event.type === 'message') {
+      this.receive(node, event, effects);
+    } else {
+      if (event.type === 'request') this.ask(node, event, effects);
+      node.step(event, null);
+    }
+    if (node.readIndexes.length > 0) this.tellReadIndexes(node);
+  }
+
+  private receive(node: NodeMirror, event: EventOf<'message'>, effects: readonly Effect[]): void {
+    const { facts } = this;
     facts.onReceived(event.from, node.id, node);
-    const heard = contract.message?.(event.message) ?? null;
+    const heard = this.contract.message?.(event.message) ?? null;
     if (heard === null) {
       node.step(event, null);
       return;
@@ -30,30 +54,19 @@ export function observeSteps(
     if (type === 'voteRequest' && effects.length === 0) facts.onVoteRequestIgnored(node);
   }
 
-  function ask(node: NodeMirror, { request, command }: EventOf<'request'>, effects: readonly Effect[]): void {
-    const isAnswered = effects.some((effect) => effect.type === 'reply' && effect.request === request);
-    facts.onAsked(node, requests.arrive(request, command), isAnswered, request);
+  private ask(node: NodeMirror, { request, command }: EventOf<'request'>, effects: readonly Effect[]): void {
+    this.facts.onAsked(node, this.requests.arrive(request, command), answers(effects, request), request);
   }
 
-  function tellReadIndexes(node: NodeMirror): void {
+  private tellReadIndexes(node: NodeMirror): void {
     for (const { request, index } of node.readIndexes) {
-      const attempt = requests.answer(request);
-      if (attempt !== undefined) facts.onReadIndex(node, request, index, attempt.asked);
+      const attempt = this.requests.answer(request);
+      if (attempt !== undefined) this.facts.onReadIndex(node, request, index, attempt.asked);
     }
   }
+}
 
-  return (id, event, effects, state) => {
-    const { node } = mirrors.of(id);
-    if (steps < CHECKED_STEPS) {
-      steps++;
-      mirrors.checkView(id, state);
-    }
-    if (event.type === 'message') {
-      receive(node, event, effects);
-    } else {
-      if (event.type === 'request') ask(node, event, effects);
-      node.step(event, null);
-    }
-    if (node.readIndexes.length > 0) tellReadIndexes(node);
-  };
+function answers(effects: readonly Effect[], request: RequestId): boolean {
+  for (const effect of effects) if (effect.type === 'reply' && effect.request === request) return true;
+  return false;
 }

@@ -2,17 +2,16 @@
  * Turns everything that the world does with the nodes of a system into facts, given the system's description of its nodes. A step
  * that changed nothing costs a few comparisons.
  */
-import { hashWords } from '../../base/digest.ts';
 import type { Observer } from '../../kernel/observer.ts';
 import type { FaultAction } from '../../kernel/plan.ts';
-import type { NodeId } from '../../protocol.ts';
-import type { Meaning, NodeContract } from '../contract.ts';
+import type { NodeContract } from '../contract.ts';
 import type { Facts } from '../facts.ts';
 import { isDamaged } from './journal-mirror.ts';
-import { type Mirror, Mirrors } from './mirrors.ts';
+import { Mirrors } from './mirrors.ts';
 import { observeClients } from './observe-clients.ts';
-import { observeSteps } from './observe-steps.ts';
-import { hashOf, hashValue, type PrefixHashOf } from './prefix-log.ts';
+import { EffectObserver } from './observe-effects.ts';
+import { StepObserver } from './observe-steps.ts';
+import type { PrefixHashOf } from './prefix-log.ts';
 import { Requests } from './requests.ts';
 
 export interface ObserveOptions extends Pick<Observer, 'settled' | 'mayProbe' | 'members'> {
@@ -24,15 +23,21 @@ export function observe(contract: NodeContract, { facts, prefixHashOf, ...answer
   const mirrors = new Mirrors(contract, facts, prefixHashOf);
   const requests = new Requests(contract);
   const { phase, fault, linkChanged, paused, undelivered, duplicated } = observeWorld(facts);
-  const { booted, refused, crashed, retired, applied } = observeNodes(facts, mirrors, requests);
-  const stepped = observeSteps(contract, facts, mirrors, requests);
-  const { persisted, durable, sent } = observeDisks(contract, facts, mirrors);
-  const { invoked, attempted, replied, doubted, returned } = observeClients(contract, facts, requests, mirrors);
+  const { booted, refused, crashed, retired } = observeNodes(facts, mirrors);
+  const { invoked, attempted, doubted, returned } = observeClients(contract, facts, requests);
+  const steps = new StepObserver(contract, facts, mirrors, requests);
+  const effects = new EffectObserver(contract, facts, mirrors, requests);
   const { settled = yes, mayProbe = yes, members = () => mirrors.all().map(({ id }) => id) } = answers;
   // If the parts were spread into the result, its layout in memory would be different in each run, and each call would take longer.
   return {
-    phase, fault, linkChanged, paused, undelivered, duplicated, booted, refused, crashed, retired, stepped, applied,
-    persisted, durable, sent, invoked, attempted, replied, doubted, returned, settled, mayProbe, members,
+    phase, fault, linkChanged, paused, undelivered, duplicated, booted, refused, crashed, retired,
+    invoked, attempted, doubted, returned, settled, mayProbe, members,
+    stepped: (id, event, requested, state) => steps.stepped(id, event, requested, state),
+    persisted: (id, delta, then, length) => effects.persisted(id, delta, then, length),
+    durable: (id, length) => effects.durable(id, length),
+    sent: (from, to, message, madeAt, hung) => effects.sent(from, to, message, madeAt, hung),
+    applied: (id, index, command, stateHash, tookEffect) => effects.applied(id, index, command, stateHash, tookEffect),
+    replied: (id, request, answer) => effects.replied(id, request, answer),
     ended(calm) {
       facts.onEnd(mirrors.all(), calm);
     },
@@ -74,13 +79,7 @@ function isTrouble({ type }: FaultAction): boolean {
   return !['partition', 'cut', 'isolate', 'heal', 'request'].includes(type);
 }
 
-function observeNodes(
-  facts: Facts, mirrors: Mirrors, requests: Requests,
-): Part<'booted' | 'refused' | 'crashed' | 'retired' | 'applied'> {
-  /** The last command that was applied at an index, and whether it took effect. Nodes agree, so most tell nothing new. */
-  const commands: unknown[] = [];
-  const effective: boolean[] = [];
-
+function observeNodes(facts: Facts, mirrors: Mirrors): Part<'booted' | 'refused' | 'crashed' | 'retired'> {
   return {
     booted(id, state, recovered) {
       mirrors.boot(id, state, recovered);
@@ -99,56 +98,6 @@ function observeNodes(
       const { node } = mirrors.of(id);
       node.up = false;
       facts.onRetired(node);
-    },
-    applied(id, index, command, stateHash, tookEffect) {
-      const { node } = mirrors.of(id);
-      const entry = node.entryAt(index);
-      const isEntry = entry !== undefined && (entry.command === command || requests.isSame(entry.command, command));
-      facts.onApply(node, index, isEntry ? hashOf(entry) : hashWords(entry?.term ?? 0, hashValue(command)), stateHash);
-      if (commands[index] === command && effective[index] === tookEffect) return;
-      commands[index] = command;
-      effective[index] = tookEffect;
-      const asked = requests.inEntry(command);
-      if (asked !== null) facts.onEffect(node, index, asked, tookEffect);
-    },
-  };
-}
-
-function observeDisks(
-  contract: NodeContract, facts: Facts, mirrors: Mirrors,
-): Part<'persisted' | 'durable' | 'sent'> {
-  const made = ({ node, journal }: Mirror, to: NodeId, promise: Meaning): void => {
-    if (promise.type === 'vote') facts.onGrantMade(node, promise.term, to, journal);
-    else if (promise.type === 'acknowledgement' && promise.matchIndex !== null) {
-      facts.onAckMade(node, promise.term, promise.matchIndex, journal);
-    }
-  };
-
-  return {
-    persisted(id, delta, then, length) {
-      const mirror = mirrors.of(id);
-      if (delta.length > 0 && contract.record !== undefined) mirror.journal.write(delta, length);
-      for (const effect of then) {
-        if (effect.type !== 'send') continue;
-        const meaning = contract.message?.(effect.message) ?? null;
-        if (meaning !== null) made(mirror, effect.to, meaning);
-      }
-    },
-    durable(id, length) {
-      mirrors.of(id).journal.durable(length);
-    },
-    sent(from, to, message, madeAt, hung) {
-      const meaning = contract.message?.(message) ?? null;
-      if (meaning === null) return;
-      const mirror = mirrors.of(from);
-      const { node, journal } = mirror;
-      if (!hung) made(mirror, to, meaning);
-      const { type } = meaning;
-      if (type === 'acknowledgement' && meaning.matchIndex !== null) facts.onAckLeft(node, meaning.term, meaning.matchIndex, journal, madeAt);
-      else if (type === 'vote') facts.onGrantLeft(node, meaning.term, to, journal, madeAt);
-      else if (type === 'preVoteRefusal') facts.onPreVoteRefused(node);
-      else if (type === 'takeOver') facts.onTakeOverAsked(node, to);
-      else if (type === 'chunk') facts.onChunkSent(node, to, meaning.snapshot.index, meaning.offset);
     },
   };
 }

@@ -1,0 +1,91 @@
+/** Tells the facts about the effects of a step: what a node writes, promises, applies and answers. */
+import { hashWords } from '../../base/digest.ts';
+import type { Answer, Effect, NodeId, RequestId } from '../../protocol.ts';
+import type { Meaning, NodeContract } from '../contract.ts';
+import type { Facts } from '../facts.ts';
+import type { Mirror, Mirrors } from './mirrors.ts';
+import { hashOf, hashValue } from './prefix-log.ts';
+import type { Requests } from './requests.ts';
+
+/** Its methods are called like those of an `Observer`. */
+export class EffectObserver {
+  private readonly contract: NodeContract;
+  private readonly facts: Facts;
+  private readonly mirrors: Mirrors;
+  private readonly requests: Requests;
+  /** The last command that was applied at an index, and whether it took effect. Nodes agree, so most tell nothing new. */
+  private readonly commands: unknown[] = [];
+  private readonly effective: boolean[] = [];
+
+  constructor(contract: NodeContract, facts: Facts, mirrors: Mirrors, requests: Requests) {
+    this.contract = contract;
+    this.facts = facts;
+    this.mirrors = mirrors;
+    this.requests = requests;
+  }
+
+  persisted(id: NodeId, delta: readonly unknown[], then: readonly Effect[], length: number): void {
+    const { contract } = this;
+    const mirror = this.mirrors.of(id);
+    if (delta.length > 0 && contract.record !== undefined) mirror.journal.write(delta, length);
+    for (const effect of then) {
+      if (effect.type !== 'send') continue;
+      const meaning = contract.message?.(effect.message) ?? null;
+      if (meaning !== null) this.made(mirror, effect.to, meaning);
+    }
+  }
+
+  durable(id: NodeId, length: number): void {
+    this.mirrors.of(id).journal.durable(length);
+  }
+
+  sent(from: NodeId, to: NodeId, message: { readonly type: string }, madeAt: number, hung: boolean): void {
+    const meaning = this.contract.message?.(message) ?? null;
+    if (meaning === null) return;
+    const { facts } = this;
+    const mirror = this.mirrors.of(from);
+    const { node, journal } = mirror;
+    if (!hung) this.made(mirror, to, meaning);
+    const { type } = meaning;
+    if (type === 'acknowledgement' && meaning.matchIndex !== null) facts.onAckLeft(node, meaning.term, meaning.matchIndex, journal, madeAt);
+    else if (type === 'vote') facts.onGrantLeft(node, meaning.term, to, journal, madeAt);
+    else if (type === 'preVoteRefusal') facts.onPreVoteRefused(node);
+    else if (type === 'takeOver') facts.onTakeOverAsked(node, to);
+    else if (type === 'chunk') facts.onChunkSent(node, to, meaning.snapshot.index, meaning.offset);
+  }
+
+  applied(id: NodeId, index: number, command: unknown, stateHash: number, tookEffect: boolean): void {
+    const { facts, requests, commands, effective } = this;
+    const { node } = this.mirrors.of(id);
+    const entry = node.entryAt(index);
+    const isEntry = entry !== undefined && (entry.command === command || requests.isSame(entry.command, command));
+    facts.onApply(node, index, isEntry ? hashOf(entry) : hashWords(entry?.term ?? 0, hashValue(command)), stateHash);
+    if (commands[index] === command && effective[index] === tookEffect) return;
+    commands[index] = command;
+    effective[index] = tookEffect;
+    const asked = requests.inEntry(command);
+    if (asked !== null) facts.onEffect(node, index, asked, tookEffect);
+  }
+
+  replied(id: NodeId, request: RequestId, answer: Answer): void {
+    const { contract, facts, requests } = this;
+    const attempt = requests.answer(request);
+    if (answer.type === 'redirect') facts.onRedirected();
+    if (attempt === undefined) return;
+    const { node } = this.mirrors.of(id);
+    const { asked, command } = attempt;
+    facts.onAnswered(node, asked);
+    if (answer.type === 'fail') facts.onRefused(node, answer.reason, asked);
+    if (answer.type !== 'ok' || contract.result === undefined) return;
+    const { index, value } = contract.result(answer.result);
+    const entry = asked.kind === 'operation' || asked.kind === 'openSession' ? node.entryAt(index) : undefined;
+    facts.onAcknowledged(node, index, entry === undefined || requests.isSame(entry.command, command), asked, value);
+  }
+
+  private made({ node, journal }: Mirror, to: NodeId, promise: Meaning): void {
+    if (promise.type === 'vote') this.facts.onGrantMade(node, promise.term, to, journal);
+    else if (promise.type === 'acknowledgement' && promise.matchIndex !== null) {
+      this.facts.onAckMade(node, promise.term, promise.matchIndex, journal);
+    }
+  }
+}
