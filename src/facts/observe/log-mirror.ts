@@ -38,7 +38,9 @@ export class LogMirror {
   }
 
   entryAt(index: number): LogEntry | undefined {
-    return this.entries[index - this.log.firstIndex] ?? this.trimmed[index - this.trimmedFrom];
+    const { firstIndex } = this.log;
+    if (index >= firstIndex) return this.entries[index - firstIndex];
+    return index >= this.trimmedFrom ? this.trimmed[index - this.trimmedFrom] : undefined;
   }
 
   /** The node has started with this log. `base` is the configuration at its start. */

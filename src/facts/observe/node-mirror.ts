@@ -42,7 +42,7 @@ export class NodeMirror implements NodeView {
   private readonly followers: FollowersMirror;
   /** Parts of the state at the last comparison. */
   private taken: SnapshotState | null = null;
-  private adopted: NodeState['adopted'];
+  private adopted: NodeState['adopted'] = undefined;
   /** The same as a view. Null if the log shows configurations. */
   private used: ConfigurationView | null;
   private votes = 0;

@@ -2,6 +2,7 @@
  * A log as checkers read it: the terms of its entries, and the chained hashes of its prefixes. The part up to `base` has been
  * compacted.
  */
+import { assert } from '../../base/assert.ts';
 import { canonicalJson } from '../../base/canonical-json.ts';
 import { hashText, hashWords } from '../../base/digest.ts';
 import { int } from '../../base/ints.ts';
@@ -11,16 +12,26 @@ import type { LogView } from '../views.ts';
 /** The hash of the log that ends with an entry of `term` at `index`, if any node has ever had one. */
 export type PrefixHashOf = (index: number, term: number) => number | undefined;
 
+/** Consecutive entries of the same term. */
+interface TermSpan {
+  readonly term: number;
+  readonly fromIndex: number;
+  readonly earlier: TermSpan | null;
+}
+
 export class PrefixLog implements LogView {
   base: number;
   lastIndex: number;
-  /** The term and the prefix hash of each entry in turn, from `base` on. */
-  private values: number[];
+  /** By index, from `base` on. */
+  private hashes: number[];
+  /** The term of the last entry, and the earlier ones behind it. */
+  private newest: TermSpan;
 
   constructor(base = 0, term = 0, prefixHash = 0) {
     this.base = base;
     this.lastIndex = base;
-    this.values = [term, prefixHash];
+    this.hashes = [prefixHash];
+    this.newest = { term, fromIndex: base, earlier: null };
   }
 
   get firstIndex(): number {
@@ -28,11 +39,11 @@ export class PrefixLog implements LogView {
   }
 
   termAt(index: number): number {
-    return int(this.values, 2 * (index - this.base));
+    return this.spanAt(index).term;
   }
 
   prefixHashAt(index: number): number {
-    return int(this.values, 2 * (index - this.base) + 1);
+    return int(this.hashes, index - this.base);
   }
 
   /** Whether it has an entry of `term` at `index`, or was compacted up to that entry. */
@@ -41,19 +52,22 @@ export class PrefixLog implements LogView {
   }
 
   append(entry: LogEntry): void {
-    this.values.push(entry.term, hashWords(this.prefixHashAt(this.lastIndex), hashOf(entry)));
+    const { term } = entry;
+    this.hashes.push(hashWords(this.prefixHashAt(this.lastIndex), hashOf(entry)));
     this.lastIndex++;
+    if (term !== this.newest.term) this.newest = { term, fromIndex: this.lastIndex, earlier: this.newest };
   }
 
   truncateFrom(index: number): void {
     if (index > this.lastIndex) return;
-    this.values.length = 2 * (index - this.base);
+    this.newest = this.spanAt(index - 1);
+    this.hashes.length = index - this.base;
     this.lastIndex = index - 1;
   }
 
   /** Removes the entries up to `index`, which the log must have. */
   compactTo(index: number): void {
-    this.values = this.values.slice(2 * (index - this.base));
+    this.hashes = this.hashes.slice(index - this.base);
     this.base = index;
   }
 
@@ -61,7 +75,15 @@ export class PrefixLog implements LogView {
   reset(index: number, term: number, prefixHash: number): void {
     this.base = index;
     this.lastIndex = index;
-    this.values = [term, prefixHash];
+    this.hashes = [prefixHash];
+    this.newest = { term, fromIndex: index, earlier: null };
+  }
+
+  private spanAt(index: number): TermSpan {
+    assert(index >= this.base && index <= this.lastIndex, 'the log has no entry at this index', index);
+    let span = this.newest;
+    while (span.fromIndex > index && span.earlier !== null) span = span.earlier;
+    return span;
   }
 }
 
