@@ -40,6 +40,11 @@ export class Stream {
 
   /** Returns an integer in [0, 2^32). */
   next(): number {
+    return this.word() >>> 0;
+  }
+
+  /** Like `next`, but returns the same 32 bits as a signed integer. V8 passes such a number to a function without an allocation. */
+  word(): number {
     if (this.carry === UNSEEDED) this.seed();
     const product = MULTIPLIER * (this.oldest >>> 0) + this.carry;
     const word = product | 0;
@@ -48,22 +53,22 @@ export class Stream {
     this.newest = word;
     this.carry = (product * UNIT) | 0;
     this.drawn = Math.imul(this.drawn, 31) + word | 0;
-    return word >>> 0;
+    return word;
   }
 
   /** Returns a uniformly distributed integer in [0, limit), for 1 <= limit <= 2^32. */
   below(limit: number): number {
-    return scale(this.next(), 0, limit - 1);
+    return scale(this.word(), 0, limit - 1);
   }
 
   /** Returns a uniformly distributed integer from `min` to `max`, both included. */
   between(min: number, max: number): number {
-    return scale(this.next(), min, max);
+    return scale(this.word(), min, max);
   }
 
   /** Returns true with a probability of `ppm` parts per million. */
   chance(ppm: number): boolean {
-    return happens(this.next(), ppm);
+    return happens(this.word(), ppm);
   }
 
   /** Returns one of `items`, which must not be empty. */
@@ -82,14 +87,14 @@ export class Stream {
   }
 }
 
-/** Maps a random word in [0, 2^32) to an integer from `min` to `max`, both included. */
+/** Maps a random word to an integer from `min` to `max`, both included. */
 export function scale(word: number, min: number, max: number): number {
-  return min + Math.floor(word * UNIT * (max - min + 1));
+  return min + Math.floor((word >>> 0) * UNIT * (max - min + 1));
 }
 
-/** Whether a random word in [0, 2^32) stands for an event with a probability of `ppm` parts per million. */
+/** Whether a random word stands for an event with a probability of `ppm` parts per million. */
 export function happens(word: number, ppm: number): boolean {
-  return word < threshold(ppm);
+  return (word >>> 0) < threshold(ppm);
 }
 
 /**
@@ -105,12 +110,12 @@ export function threshold(ppm: number): number {
   return Math.floor(ppm * 4294.967296);
 }
 
-/** Derives a word from another one, so that the two look independent (the finaliser of MurmurHash3). */
+/** Derives a signed word from another one, so that the two look independent (the finaliser of MurmurHash3). */
 export function mix32(word: number): number {
   let mixed = word | 0;
   mixed = Math.imul(mixed ^ (mixed >>> 16), 0x85ebca6b);
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35);
-  return (mixed ^ (mixed >>> 16)) >>> 0;
+  return mixed ^ (mixed >>> 16);
 }
 
 /** Returns a function that returns a random integer in [0, 2^32) each time, which depends only on `seed`. */
@@ -118,6 +123,6 @@ export function wordsFrom(seed: number): () => number {
   let state = seed;
   return () => {
     state = (state + 0x9e3779b9) | 0;
-    return mix32(state);
+    return mix32(state) >>> 0;
   };
 }

@@ -50,7 +50,7 @@ export class VirtualMachine implements Machine {
     this.args = args;
     this.files = new MemoryFiles(durable, 'tmp');
     this.random = wordsFrom(seed);
-    this.offsetNs = mix32(seed) % MOST_AHEAD_NS;
+    this.offsetNs = (mix32(seed) >>> 0) % MOST_AHEAD_NS;
     this.owner = owner;
   }
 

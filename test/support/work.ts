@@ -30,7 +30,7 @@ export function workPerEvent(cases: readonly Case[]): Work {
   for (const name of namesOf(counts)) counts[name] = 0;
   const restore = [
     replaced(EventQueue.prototype, 'push', counting('queue entries')),
-    replaced(Stream.prototype, 'next', counting('random draws')),
+    replaced(Stream.prototype, 'word', counting('random draws')),
     replaced(Digest.prototype, 'word', counting('digest words')),
     replaced(FactStream.prototype, 'connect', countingFacts),
   ];

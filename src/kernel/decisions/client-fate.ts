@@ -32,7 +32,7 @@ type FateDecision = CombinedDecision<ClientOdds, ClientFate>;
 
 const drawn: Pick<FateDecision, 'draw' | 'idle'> = {
   draw({ stream }, { latency, lossPpm, duplicatePpm }) {
-    const word = stream.next();
+    const word = stream.word();
     const delayUs = delayFrom(word, latency);
     const duplicated = follows(word, 0x2c1b3c6d, duplicatePpm);
     const doublings = duplicated ? (mix32(word ^ 0x1f83d9ab) >>> 0) % (MOST_DOUBLINGS + 1) : 0;

@@ -11,7 +11,7 @@ export type LatencyDecision = Decision<Latency, Micros>;
 /** How decisions on a single latency are made. */
 export const drawnLatency: Pick<LatencyDecision, 'draw' | 'idle'> = {
   draw({ stream }, latency) {
-    return delayFrom(stream.next(), latency);
+    return delayFrom(stream.word(), latency);
   },
   idle: ({ medianUs }) => medianUs,
 };
@@ -20,7 +20,7 @@ export const drawnLatency: Pick<LatencyDecision, 'draw' | 'idle'> = {
 export function delayFrom(word: number, { minUs, medianUs, maxUs, tailPpm }: Latency): Micros {
   let value = scale(word, minUs, 2 * medianUs - minUs);
   if (tailPpm === 0) return value < maxUs ? value : maxUs;
-  const tail = mix32(word ^ 0x297a2d39);
+  const tail = mix32(word ^ 0x297a2d39) >>> 0;
   let level = threshold(tailPpm);
   while (tail < level && value < maxUs) {
     value *= 2;

@@ -28,7 +28,7 @@ const drawn: Fate = { lost: false, fragile: false, delayUs: 0, duplicated: false
 
 export const messageFate: CombinedDecision<MessageOdds, Fate> = {
   draw({ stream }, odds) {
-    const word = stream.next();
+    const word = stream.word();
     drawn.lost = follows(word, 0x6a09e667, odds.lossPpm);
     drawn.fragile = follows(word, 0x51ed270b, odds.cutLossPpm);
     drawn.duplicated = follows(word, 0x2c1b3c6d, odds.duplicatePpm);
