@@ -55,7 +55,7 @@ export class Attempts {
   /** Handles the attempts that have timed out, and starts those that are due. */
   continue(client: Client): void {
     const { nowUs } = this.host;
-    if (!client.open.some(({ deadlineUs }) => deadlineUs <= nowUs)) return;
+    if (!isAnyDue(client, nowUs)) return;
     for (const operation of client.open.slice()) {
       if (operation.deadlineUs > nowUs) continue;
       if (operation.resting) this.attempt(client, operation);
@@ -176,6 +176,11 @@ export class Attempts {
 export function operationOf({ open }: Client, request: RequestId): Operation | undefined {
   for (const operation of open) if (operation.request === request) return operation;
   return undefined;
+}
+
+function isAnyDue({ open }: Client, nowUs: Micros): boolean {
+  for (const { deadlineUs } of open) if (deadlineUs <= nowUs) return true;
+  return false;
 }
 
 const UNKNOWN: Answer = { type: 'unknown' };

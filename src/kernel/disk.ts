@@ -17,7 +17,7 @@ import { survivingRecords } from './decisions/surviving-records.ts';
 import { syncTime } from './decisions/sync-time.ts';
 import { tornRecord } from './decisions/torn-record.ts';
 import type { CrashDamage } from './observer.ts';
-import type { DiskSettings } from './plan.ts';
+import type { DiskSettings, Latency } from './plan.ts';
 
 export const TORN: Damaged = { type: 'damaged', synced: false };
 const ROTTEN: Damaged = { type: 'damaged', synced: true };
@@ -49,7 +49,8 @@ export class Disk {
   fullDownUs: Micros | undefined = undefined;
   /** Makes the next sync fail when it ends. */
   error: { readonly downUs: Micros | undefined } | null = null;
-  private settings: DiskSettings;
+  private readonly settings: DiskSettings;
+  private sync: Latency;
   private readonly choices: Chooser;
   private readonly protocol: Pick<Protocol, 'supersedes'>;
   /** The journal. Its first `dropped - removed` records are superseded, and are removed together later. */
@@ -87,19 +88,20 @@ export class Disk {
     this.node = node;
     this.records = [];
     this.settings = settings;
+    this.sync = settings.sync;
     this.choices = choices;
     this.protocol = protocol;
-    this.append(initial);
     this.durableCount = initial.length;
     this.keptCount = initial.length;
+    this.append(initial);
   }
 
   /**
    * From now on, no sync takes unusually long. If this also applies to the running one, returns when it ends.
    */
   calm(nowUs: Micros): Micros | undefined {
-    const { sync } = this.settings;
-    this.settings = { ...this.settings, sync: { ...sync, tailPpm: 0 } };
+    const { sync } = this;
+    this.sync = { ...sync, tailPpm: 0 };
     if (this.runningLength === 0 || (this.endsUs ?? Infinity) <= nowUs + 2 * sync.medianUs) return undefined;
     this.endsUs = nowUs + sync.medianUs;
     return this.endsUs;
@@ -325,7 +327,7 @@ export class Disk {
     this.running = this.waiting;
     this.waiting = [];
     this.runningLength = this.length;
-    this.endsUs = nowUs + this.choices.decide(syncTime, ++this.syncs, this.settings.sync) + this.extraUs;
+    this.endsUs = nowUs + this.choices.decide(syncTime, ++this.syncs, this.sync) + this.extraUs;
     return this.endsUs;
   }
 }

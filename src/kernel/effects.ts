@@ -5,7 +5,7 @@
  */
 import { assert, unreachable } from '../base/assert.ts';
 import { digestJson } from '../base/digest.ts';
-import type { Effect } from '../protocol.ts';
+import type { Answer, Effect } from '../protocol.ts';
 import type { PendingWrite } from './disk.ts';
 import type { Fault } from './plan.ts';
 import type { Watch } from './triggers.ts';
@@ -13,8 +13,7 @@ import type { NodeProcess, World } from './world.ts';
 
 type Of<Type extends Effect['type']> = Effect & { readonly type: Type };
 
-/** The numbers that stand in the digest for answers, for signals, and for commands without effect. */
-const ANSWER = { ok: 1, redirect: 2, fail: 3, unknown: 4 };
+/** The numbers that stand in the digest for signals, and for commands without effect. */
 const RESUME = 0x7e5;
 const WITHOUT_EFFECT = 0x0ff;
 
@@ -111,7 +110,7 @@ function apply({ digest, hooks }: World, process: NodeProcess, effect: Of<'apply
 function reply(world: World, process: NodeProcess, { request, answer }: Of<'reply'>): void {
   const { clients, digest, hooks, nowUs } = world;
   digest.word(request);
-  digest.word(ANSWER[answer.type]);
+  digest.word(codeOf(answer));
   if (answer.type === 'ok') digestResult(world, answer.result);
   hooks.replied?.(process.id, request, answer);
   clients.played.answered(request, answer);
@@ -119,6 +118,16 @@ function reply(world: World, process: NodeProcess, { request, answer }: Of<'repl
   if (receiver === undefined) return;
   const { client, delayUs } = receiver;
   world.push(nowUs + delayUs, { type: 'answer', client, request, answer });
+}
+
+/** The number that stands in the digest for this type of answer. */
+function codeOf({ type }: Answer): number {
+  switch (type) {
+    case 'ok': return 1;
+    case 'redirect': return 2;
+    case 'fail': return 3;
+    case 'unknown': return 4;
+  }
 }
 
 function digestResult({ subject: { protocol }, digest }: World, result: unknown): void {
