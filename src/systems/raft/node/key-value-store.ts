@@ -62,15 +62,16 @@ export class KeyValueStore {
   }
 
   private put(key: string, value: Value): null {
-    return this.set(key, value, hashValue(value));
+    const slot = this.slots.get(key);
+    return slot === undefined ? this.add(key, value) : this.replace(slot, value, hashValue(value));
   }
 
   private append(key: string, value: Value): null {
     const slot = this.slots.get(key);
     const more = String(value);
-    if (slot === undefined) return this.put(key, more);
+    if (slot === undefined) return this.add(key, more);
     if (typeof slot.value === 'number') return this.put(key, String(slot.value) + more);
-    return this.set(key, slot.value + more, extendTextHash(slot.valueHash, more));
+    return this.replace(slot, slot.value + more, extendTextHash(slot.valueHash, more));
   }
 
   private remove(key: string): null {
@@ -81,16 +82,17 @@ export class KeyValueStore {
     return null;
   }
 
-  private set(key: string, value: Value, valueHash: number): null {
-    let slot = this.slots.get(key);
-    if (slot === undefined) {
-      slot = { keyHash: hashText(key), value, valueHash };
-      this.slots.set(key, slot);
-    } else {
-      this.stateHash ^= hashSlot(slot);
-      slot.value = value;
-      slot.valueHash = valueHash;
-    }
+  private add(key: string, value: Value): null {
+    const slot = { keyHash: hashText(key), value, valueHash: hashValue(value) };
+    this.slots.set(key, slot);
+    this.stateHash ^= hashSlot(slot);
+    return null;
+  }
+
+  private replace(slot: Slot, value: Value, valueHash: number): null {
+    this.stateHash ^= hashSlot(slot);
+    slot.value = value;
+    slot.valueHash = valueHash;
     this.stateHash ^= hashSlot(slot);
     return null;
   }

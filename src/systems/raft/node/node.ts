@@ -15,6 +15,7 @@
  *   and `sessions.ts`.
  */
 import { unreachable } from '../../../base/assert.ts';
+import { shortList } from '../../../base/lists.ts';
 import type { BootContext, Booted, NodeEvent, NodeId, Protocol, RequestId } from '../../../protocol.ts';
 import { adopted, readConfigurations, takeEffect } from './active-configuration.ts';
 import { checkQuorum } from './check-quorum.ts';
@@ -47,7 +48,7 @@ export function createRaft(rules: Rules): Protocol<Raft> {
       return boot(rules, context);
     },
     step(state, event) {
-      const effects: Effects = [];
+      const effects: Effects = shortList();
       state.nowUs = event.nowUs;
       state.log.beginStep();
       if (state.readIndexes.length > 0) state.readIndexes = noReadIndexes;

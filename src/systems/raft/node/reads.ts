@@ -4,6 +4,7 @@
  * leader for a read index. Any node can answer a stale read from its own state. `serveReads` looks at the
  * waiting reads after each step.
  */
+import { shortList } from '../../../base/lists.ts';
 import type { NodeId, RequestId } from '../../../protocol.ts';
 import type { Read } from './command.ts';
 import { type Effects, redirect, reply, send } from './effects.ts';
@@ -84,7 +85,7 @@ export function handleReadIndex(
  */
 export function serveReads(rules: Rules, state: RaftState, effects: Effects): void {
   if (state.role === 'leader') noteReadIndexes(rules, state);
-  const waiting: PendingRead[] = [];
+  const waiting = shortList<PendingRead>();
   for (const read of state.pendingReads) {
     const { asker, readIndex } = read;
     if (readIndex === null || !rules.hasConfirmedLeadership(read, state.answeredRound)) waiting.push(read);
@@ -94,7 +95,11 @@ export function serveReads(rules: Rules, state: RaftState, effects: Effects): vo
   }
   state.pendingReads = waiting;
   if (state.role !== 'leader' || state.readRound > state.answeredRound) return;
-  if (waiting.some(({ round }) => round > state.round)) beginReadRound(rules, state, effects);
+  if (needsNewRound(state)) beginReadRound(rules, state, effects);
+}
+
+function needsNewRound({ pendingReads, round }: RaftState): boolean {
+  return pendingReads.some((read) => read.round > round);
 }
 
 function answer(

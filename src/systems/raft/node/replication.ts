@@ -9,7 +9,7 @@ import { noteAppended, noteTruncated } from './active-configuration.ts';
 import type { Command } from './command.ts';
 import { advanceCommitIndex, applyCommitted } from './commit.ts';
 import { type Effects, nothing, persist, replyOnceDurable, send } from './effects.ts';
-import { createEntry } from './entry.ts';
+import { createEntry, type Entry } from './entry.ts';
 import { beginRound, followerThatAnswers } from './heartbeat-rounds.ts';
 import type { JournalRecord } from './journal.ts';
 import { logTime } from './log-clock.ts';
@@ -134,20 +134,19 @@ function takeEntries(rules: Rules, state: RaftState, request: AppendEntries): re
   const { log } = state;
   const conflict = rules.findConflict(log, request);
   const entries = rules.entriesToAppend(log, request, conflict);
-  if (conflict === 0 && entries.length === 0) return nothing;
+  if (conflict === 0) return entries.length === 0 ? nothing : appendAll(rules, state, entries);
+  log.truncateFrom(conflict);
+  noteTruncated(rules, state, conflict);
+  return [{ type: 'truncate', fromIndex: conflict }, ...appendAll(rules, state, entries)];
+}
 
-  const written: JournalRecord[] = [];
-  if (conflict !== 0) {
-    log.truncateFrom(conflict);
-    noteTruncated(rules, state, conflict);
-    written.push({ type: 'truncate', fromIndex: conflict });
-  }
-  for (const entry of entries) {
+function appendAll(rules: Rules, state: RaftState, entries: readonly Entry[]): readonly JournalRecord[] {
+  const { log } = state;
+  return entries.map((entry) => {
     log.append(entry);
     noteAppended(rules, state, log.lastIndex, entry);
-    written.push({ type: 'append', index: log.lastIndex, entry });
-  }
-  return written;
+    return { type: 'append', index: log.lastIndex, entry };
+  });
 }
 
 function success(state: RaftState, { prevLogIndex, round }: AppendEntries, matchIndex: LogIndex): AppendEntriesReply {

@@ -38,15 +38,19 @@ export function isBulk(message: Message): boolean {
  */
 export function fingerprintMessage(message: Message, sink: Sink): void {
   switch (message.type) {
-    case 'appendEntries':
-      sink.word(combined(1, message.term, message.leader, message.round));
-      sink.word(combined(message.prevLogIndex, message.prevLogTerm, message.leaderCommit, message.entries.length));
-      for (const entry of message.entries) sink.word(entry.hash);
+    case 'appendEntries': {
+      const { term, leader, round, prevLogIndex, prevLogTerm, leaderCommit, entries } = message;
+      sink.word(combined(1, term, leader, round));
+      sink.word(combined(prevLogIndex, prevLogTerm, leaderCommit, entries.length));
+      for (const entry of entries) sink.word(entry.hash);
       return;
-    case 'appendEntriesReply':
-      sink.word(combined(message.success ? 2 : 3, message.term, message.prevLogIndex, message.round));
-      sink.word(combined(message.matchIndex, message.conflictTerm, message.conflictIndex, 0));
+    }
+    case 'appendEntriesReply': {
+      const { term, success, round, prevLogIndex, matchIndex, conflictTerm, conflictIndex } = message;
+      sink.word(combined(success ? 2 : 3, term, prevLogIndex, round));
+      sink.word(combined(matchIndex, conflictTerm, conflictIndex, 0));
       return;
+    }
     case 'requestVote':
       sink.word(combined(message.transfer ? 4 : 5, message.term, message.candidate, 0));
       sink.word(combined(message.lastLogIndex, message.lastLogTerm, 0, 0));
