@@ -66,8 +66,8 @@ export class Checks {
   }
 
   /** How often this run has reached each goal. Those that it has not reached are missing. */
-  get reached(): ReadonlyMap<string, number> {
-    return new Map([...this.counts].map(([goal, { times }]) => [goal, times]));
+  get reached(): ReadonlyMap<string, { readonly times: number }> {
+    return this.counts;
   }
 
   /** Tells all later facts to `listener` too. */

@@ -11,9 +11,8 @@ import type { ClientsView, Freshness } from '../history/judge/stale-reads.ts';
 import type { Micros } from '../protocol.ts';
 import type { Asked, ByAsked } from './views.ts';
 
-interface Recorded {
+interface Recorded extends OrderedOperation {
   readonly client: number;
-  readonly call: Call;
   /** Whether the operation takes effect only once, even if it is attempted several times. */
   readonly isOnce: boolean;
   readonly freshness: Freshness;
@@ -22,12 +21,8 @@ interface Recorded {
   /** The events of the call and of the answer, or 0 if they are unknown. */
   readonly calledAt: number;
   answeredAt: number;
-  /** The places of the call and of the answer among all events of the history. */
-  readonly callPlace: number;
-  answerPlace: number;
-  /** The log position in the answer, and the highest one that the client had received before the call. */
+  answerPlace: number | null;
   position: number;
-  readonly seenBefore: number;
   answer: Answer;
   /** `ended`: the client gave up without a definite result. */
   state: 'open' | 'ended' | 'answered' | 'failed';
@@ -58,10 +53,12 @@ export class ClientHistory {
       if (known.state !== 'answered') known.state = 'open';
       return;
     }
+    const freshness = this.freshnessOf(asked);
+    const mayReadFrom = freshness === 'fresh' ? null : freshness === 'known' ? this.seen[client] ?? 0 : 0;
     const number = this.recorded.push({
-      client, call, isOnce: session > 0, freshness: this.freshnessOf(asked), calledUs: nowUs,
-      answeredUs: nowUs, calledAt: event, answeredAt: 0, callPlace: this.events.length, answerPlace: Infinity, position: 0,
-      seenBefore: this.seen[client] ?? 0, answer: null, state: 'open', doubts: 0, isRepeated: false,
+      client, call, isOnce: session > 0, freshness, calledUs: nowUs,
+      answeredUs: nowUs, calledAt: event, answeredAt: 0, callPlace: this.events.length, answerPlace: null, position: 0,
+      mayReadFrom, answer: null, state: 'open', doubts: 0, isRepeated: false,
     }) - 1;
     this.numbers[asked.id] = number;
     this.events.push(number);
@@ -107,7 +104,7 @@ export class ClientHistory {
 
   /** Whether the order of the log explains all answers. If not, another order may still do so. */
   isExplainedByLog(model: ValueModel): boolean {
-    return isExplained(this.recorded.map(orderedOf), this.effects, model);
+    return isExplained(this.recorded, this.recorded.map(moreEffects), this.effects, model);
   }
 
   /** Returns the events in which an operation of the view was called and answered, if they are known. */
@@ -165,12 +162,9 @@ function moreAttempts({ call, isOnce, state, doubts }: Recorded): number {
 }
 
 /** Null if the operation failed, so that it must not take effect. */
-function orderedOf(recorded: Recorded): OrderedOperation | null {
-  const { call, state, freshness, callPlace, answerPlace, answer, position, seenBefore } = recorded;
-  if (state === 'failed') return null;
-  const mayReadFrom = freshness === 'fresh' ? null : freshness === 'known' ? seenBefore : 0;
-  const moreEffects = moreAttempts(recorded) + (state === 'answered' ? 0 : 1);
-  return { call, calledAt: callPlace, answeredAt: answerPlace, answer, position, moreEffects, mayReadFrom };
+function moreEffects(recorded: Recorded): number | null {
+  if (recorded.state === 'failed') return null;
+  return moreAttempts(recorded) + (recorded.state === 'answered' ? 0 : 1);
 }
 
 function operationOf(

@@ -1,7 +1,7 @@
 /**
  * The facts of a run: what checkers, goals, coverage, explanations and pictures learn about consensus. Each member of
  * `Facts` defines one fact: its name and its values. Nothing else has to be written for a new fact, except where it is
- * found (`observe/`). A listener is an object with some of these functions; `FactStream` calls it.
+ * found (`observe/`). A listener is an object with some of these functions as its methods; `FactStream` calls it.
  *
  * The facts of a step come in this order: request or snapshot chunk (with the node as it was before), term, vote, role,
  * leader, counted votes, installed snapshot, log, configuration, commit, taken snapshot, progress, step. Later, when the

@@ -15,8 +15,8 @@ export const goals: readonly GoalGroup[] = [
 const NONE_REACHED = Object.fromEntries(goals.flatMap(({ names }) => names.map((name) => [name, 0])));
 
 /** The counts of all goals, in their order, given those of the goals that were reached. */
-export function allGoals(reached: ReadonlyMap<string, number>): { readonly [goal: string]: number } {
+export function allGoals(reached: ReadonlyMap<string, { readonly times: number }>): { readonly [goal: string]: number } {
   const counts = { ...NONE_REACHED };
-  for (const [goal, count] of reached) counts[goal] = count;
+  for (const [goal, { times }] of reached) counts[goal] = times;
   return counts;
 }

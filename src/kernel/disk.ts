@@ -9,6 +9,7 @@
  * lying disks, and sync errors) are set by the files in `faults/`.
  */
 import { assert } from '../base/assert.ts';
+import { shortList } from '../base/lists.ts';
 import type { Damaged, Effect, Micros, NodeId, Protocol } from '../protocol.ts';
 import type { Chooser } from './choices.ts';
 import { damagedRecord } from './decisions/damaged-record.ts';
@@ -67,6 +68,7 @@ export class Disk {
   private durableCount: number;
   private keptCount: number;
   private waiting: PendingWrite[] = [];
+  /** The writes of the running sync, or else of the last one. */
   private running: PendingWrite[] = [];
   /** Durable writes whose effects are being released, one after the other. */
   private releasing: PendingWrite[] | null = null;
@@ -136,9 +138,7 @@ export class Disk {
       this.releasing.push(pending);
       return undefined;
     }
-    // Most syncs have a single write. For the first `push` to an empty list, V8 would allocate space for 17.
     if (length === this.runningLength) this.running.push(pending);
-    else if (this.waiting.length === 0) this.waiting = [pending];
     else this.waiting.push(pending);
     return this.next(nowUs);
   }
@@ -156,7 +156,6 @@ export class Disk {
       this.keptCount = this.runningLength;
       if (this.superseding.length > 0) this.dropSuperseded();
     }
-    this.running = [];
     this.runningLength = 0;
     this.releasing = released;
     return released;
@@ -325,7 +324,7 @@ export class Disk {
   private startSync(nowUs: Micros): Micros {
     assert(this.waiting.length > 0 && this.runningLength === 0, 'one sync at a time, and of something');
     this.running = this.waiting;
-    this.waiting = [];
+    this.waiting = shortList();
     this.runningLength = this.length;
     this.endsUs = nowUs + this.choices.decide(syncTime, ++this.syncs, this.sync) + this.extraUs;
     return this.endsUs;

@@ -19,8 +19,8 @@ export class ChangesTakeEffect implements Checker {
   onAcknowledged(
     { id, currentTerm, configuration }: NodeView, position: number, _isOwn: boolean, { wanted }: Asked,
   ): void {
-    const { ghosts, report } = this.context;
     if (wanted === null || wanted === undefined) return;
+    const { ghosts, report } = this.context;
     if (wanted.type === 'leader') {
       if (ghosts.leaderOf(currentTerm) === wanted.node) return;
       const message = `Node ${id} answered that it had transferred its leadership to node ${wanted.node}, `

@@ -21,8 +21,8 @@ export class ExactlyOnce implements Checker {
   }
 
   onEffect(node: NodeView, index: number, asked: Asked, tookEffect: boolean): void {
-    const { ghosts, report } = this.context;
     if (!tookEffect || asked.session === 0) return;
+    const { ghosts, report } = this.context;
     const first = ghosts.effectOf(asked);
     if (first === undefined || first === index) return;
     report({

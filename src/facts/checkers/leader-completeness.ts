@@ -23,8 +23,8 @@ export class LeaderCompleteness implements Checker {
   }
 
   onCommit(node: NodeView): void {
-    const { ghosts } = this.context;
     if (node.role !== 'leader') return;
+    const { ghosts } = this.context;
     const index = Math.min(node.commitIndex, ghosts.committedIndex);
     for (const leader of ghosts.leaders) {
       if (leader.currentTerm <= node.currentTerm || !this.lacks(leader, index)) continue;

@@ -48,8 +48,8 @@ export class LinearizabilityOnline implements Checker {
    * completed, repetitions are not checked again.
    */
   onInvoked(asked: Asked): void {
-    const { moment } = this.context;
     if (!isOrdered(asked) || this.begun[asked.id] === true) return;
+    const { moment } = this.context;
     if (asked.session > 0) this.begun[asked.id] = true;
     this.underWay[asked.id] = { calledUs: moment.nowUs, event: moment.event, behind: this.highest };
   }

@@ -98,7 +98,9 @@ export class LivenessAfterHeal implements Checker {
     // remaining nodes may be unable to elect a leader.
     if (!this.survivors.canServe(this.context.ghosts)) return;
     const message = `The cluster did not recover in time after all faults had ended: ${lack.what}.`;
-    this.context.report({ checker: this, clause: lack.clause, kinds: ['end'], message, source: 'Raft §5.4.3, §9.3', awaitedSince: this.healedAt });
+    this.context.report({
+      checker: this, clause: lack.clause, kinds: ['end'], message, source: 'Raft §5.4.3, §9.3', awaitedSince: this.healedAt,
+    });
   }
 
   /** Changes of removed nodes do not count, because such nodes may continue to start elections. */

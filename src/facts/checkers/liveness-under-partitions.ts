@@ -120,7 +120,9 @@ export class LivenessUnderPartitions implements Checker {
     const { moment } = this.context;
     this.leads[node.id] = node.role === 'leader' ? { sinceUs: moment.nowUs, arrivedUs: [] } : undefined;
     if (node.role === 'leader') this.lastLeader = node;
-    if (node.role === 'candidate' && this.returnsWithinUs < this.spanUs && this.hasRival(node)) this.splitVoteUs = moment.nowUs;
+    if (node.role === 'candidate' && this.returnsWithinUs < this.spanUs && this.hasRival(node)) {
+      this.splitVoteUs = moment.nowUs;
+    }
     if (from !== 'leader') return;
     this.leadLostUs = moment.nowUs;
     if (moment.nowUs - this.sinceUs > this.spanUs) this.beginNow();
@@ -146,7 +148,8 @@ export class LivenessUnderPartitions implements Checker {
   }
 
   private hasRival({ id, currentTerm }: NodeView): boolean {
-    return [...this.nodes.values()].some((other) => other.id !== id && other.up && other.role === 'candidate' && other.currentTerm === currentTerm);
+    return [...this.nodes.values()].some((other) =>
+      other.id !== id && other.up && other.role === 'candidate' && other.currentTerm === currentTerm);
   }
 
   private look(): void {
@@ -164,7 +167,9 @@ export class LivenessUnderPartitions implements Checker {
   }
 
   private couldReturn(): boolean {
-    return this.lastLeader?.up === true && this.reachesMajority(this.lastLeader) && this.context.moment.nowUs - this.splitVoteUs >= this.returnsWithinUs;
+    const { lastLeader, splitVoteUs, returnsWithinUs } = this;
+    if (lastLeader?.up !== true || !this.reachesMajority(lastLeader)) return false;
+    return this.context.moment.nowUs - splitVoteUs >= returnsWithinUs;
   }
 
   /**
@@ -174,7 +179,9 @@ export class LivenessUnderPartitions implements Checker {
   private reachesMajority({ id }: NodeView): boolean {
     const voters = this.context.ghosts.configuration?.voters ?? [];
     let reached = 0;
-    for (const voter of voters) if (voter === id || (!this.cut.has(link(id, voter)) && !this.cut.has(link(voter, id)))) reached++;
+    for (const voter of voters) {
+      if (voter === id || (!this.cut.has(link(id, voter)) && !this.cut.has(link(voter, id)))) reached++;
+    }
     return reached * 2 > voters.length;
   }
 
@@ -184,7 +191,8 @@ export class LivenessUnderPartitions implements Checker {
     const message = `For ${(this.context.moment.nowUs - this.sinceUs) / 1000} ms, nodes ${connected.join(', ')} (a majority of the voters) were all connected to each other, and there was no other fault. But the cluster ${what}.`;
     const source = 'Howard & Abraham 2020; dissertation §6.2, §9.6';
     this.context.report({
-      checker: this, clause, kinds: ['silence'], message, source, awaitedSince: this.sinceEvent, ...(node === undefined ? {} : { node: node.id }),
+      checker: this, clause, kinds: ['silence'], message, source, awaitedSince: this.sinceEvent,
+      ...(node === undefined ? {} : { node: node.id }),
     });
   }
 
@@ -199,7 +207,8 @@ export class LivenessUnderPartitions implements Checker {
     for (const node of this.nodes.values()) {
       if (node.up && node.configuration.index !== configuration.index) return undefined;
     }
-    const able = configuration.voters.filter((voter) => this.nodes.get(voter)?.up === true && this.heardIn[voter] === this.span);
+    const able = configuration.voters.filter((voter) =>
+      this.nodes.get(voter)?.up === true && this.heardIn[voter] === this.span);
     return majorityAmong(able, configuration.voters.length, this.cut);
   }
 }

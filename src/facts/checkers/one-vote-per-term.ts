@@ -38,8 +38,8 @@ export class OneVotePerTerm implements Checker {
   }
 
   onVoteCounted({ id, currentTerm }: NodeView, voter: NodeId): void {
-    const { ghosts, report } = this.context;
     if (voter !== id) return;
+    const { ghosts, report } = this.context;
     const first = ghosts.voteOf(id, currentTerm);
     if (first === undefined || first === id) return;
     report({

@@ -84,7 +84,9 @@ export class PersistBeforeSend implements Checker {
   }
 
   private tell(node: NodeView, clause: string, kind: string, message: string): void {
-    this.context.report({ checker: this, clause, kinds: [kind], message, source: 'Raft Fig. 2, "Persistent state on all servers"', node: node.id });
+    this.context.report({
+      checker: this, clause, kinds: [kind], message, source: 'Raft Fig. 2, "Persistent state on all servers"', node: node.id,
+    });
   }
 }
 

@@ -35,7 +35,9 @@ export class ReadIndexes implements Checker {
   }
 
   onAsked(_node: NodeView, { kind, way }: Asked, _answered: boolean, request: RequestId): void {
-    if (kind === 'read' && way !== 'stale') this.waiting[request] = { applied: this.applied, event: this.context.moment.event, appliedIn: this.appliedIn };
+    if (kind !== 'read' || way === 'stale') return;
+    const { applied, appliedIn } = this;
+    this.waiting[request] = { applied, event: this.context.moment.event, appliedIn };
   }
 
   onReadIndex({ id }: NodeView, request: RequestId, index: number, { way }: Asked): void {

@@ -37,8 +37,8 @@ export class RequestsAreAnswered implements Checker {
   }
 
   onAsked(node: NodeView, asked: Asked, answered: boolean): void {
-    const { moment } = this.context;
     if (answered || (node.role !== 'leader' && !isForAnyNode(asked))) return;
+    const { moment } = this.context;
     if (this.waiting.length === 0) this.sinceUs = Math.max(this.sinceUs, moment.nowUs);
     else this.look();
     this.waiting.push({ node, asked, behind: node.log.lastIndex, event: moment.event });
@@ -117,9 +117,8 @@ export class RequestsAreAnswered implements Checker {
   }
 
   private restart(forUs: Micros): void {
-    const { moment } = this.context;
     if (this.waiting.length === 0) return;
-    const { nowUs } = moment;
+    const { nowUs } = this.context.moment;
     if (nowUs - this.sinceUs > this.limitUs) this.look();
     if (nowUs + forUs > this.sinceUs) this.sinceUs = nowUs + forUs;
   }
@@ -159,7 +158,8 @@ export class RequestsAreAnswered implements Checker {
 
   private isHealthy(): boolean {
     const [leader, other] = this.context.ghosts.leaders;
-    return leader !== undefined && other === undefined && this.closedLinks === 0 && isQuorum(leader.configuration, [...this.up]);
+    return leader !== undefined && other === undefined && this.closedLinks === 0
+      && isQuorum(leader.configuration, [...this.up]);
   }
 
   /** A leader can serve reads only after it has committed an entry of its term. If it adds none itself, a client must write. */

@@ -48,7 +48,9 @@ export class SessionOrder implements Checker {
     const { client, number, way } = asked;
     if (least === undefined || client === null) return;
     this.seenAtStart[asked.id] = undefined;
-    if (position > (this.seenBy[client]?.position ?? 0)) this.seenBy[client] = { position, event: this.context.moment.event };
+    if (position > (this.seenBy[client]?.position ?? 0)) {
+      this.seenBy[client] = { position, event: this.context.moment.event };
+    }
     if (position >= least.position) return;
     this.context.report({
       checker: this,

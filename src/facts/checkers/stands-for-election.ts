@@ -124,7 +124,8 @@ export class StandsForElection implements Checker {
   private waitsTooLong(id: NodeId): boolean {
     const { moment } = this.context;
     const node = this.nodes[id];
-    if (node === undefined || !node.up || node.isWaiting || node.role === 'leader' || this.asking.has(id) || !isVoter(node.configuration, id)) return false;
+    if (node === undefined || !node.up || node.isWaiting || node.role === 'leader') return false;
+    if (this.asking.has(id) || !isVoter(node.configuration, id)) return false;
     const sinceUs = Math.max(this.activeUs[id] ?? Infinity, moment.freeSinceUs ?? 0);
     return moment.nowUs - sinceUs > this.limitUs;
   }

@@ -91,7 +91,9 @@ export class StateMachineSafety implements Checker {
   }
 
   private tell(node: NodeView, clause: string, kind: string, message: string, against?: number): void {
-    this.context.report({ checker: this, clause, kinds: [kind], message, source: SNAPSHOT_SOURCE, node: node.id, involves: known(against) });
+    this.context.report({
+      checker: this, clause, kinds: [kind], message, source: SNAPSHOT_SOURCE, node: node.id, involves: known(against),
+    });
   }
 }
 

@@ -98,7 +98,8 @@ export class TransfersSucceed implements Checker {
     const others = [...this.nodes.values()].filter((node) => node !== candidate && node.up);
     if (transfer === undefined || transfer === null || others.some((node) => node.currentTerm >= currentTerm)) return null;
     const willing = others.filter((node) => hasWholeLog(node, candidate)).map((node) => node.id);
-    return isQuorum(configuration, [id, ...willing]) ? { begunUs: this.context.moment.nowUs, votes: [id], ...transfer } : null;
+    if (!isQuorum(configuration, [id, ...willing])) return null;
+    return { begunUs: this.context.moment.nowUs, votes: [id], ...transfer };
   }
 
   /** The election has ended without a winner, or another one begins. */
@@ -120,7 +121,9 @@ export class TransfersSucceed implements Checker {
 
   private tell(clause: string, message: string, node: NodeId, event: number): void {
     const source = 'dissertation §3.10';
-    this.context.report({ checker: this, clause, kinds: ['transfer'], message, source, node, involves: known(event), awaitedSince: event });
+    this.context.report({
+      checker: this, clause, kinds: ['transfer'], message, source, node, involves: known(event), awaitedSince: event,
+    });
   }
 }
 

@@ -8,7 +8,7 @@ import { at, unreachable } from '../../base/assert.ts';
 import { isPlain } from '../../base/equal.ts';
 import { int } from '../../base/ints.ts';
 import type { Damaged, NodeId } from '../../protocol.ts';
-import type { CheckpointView, EntryId, RecordView } from '../contract.ts';
+import type { CheckpointView, EntryId, NodeContract, RecordView } from '../contract.ts';
 import type { Facts } from '../facts.ts';
 import type { JournalView } from '../views.ts';
 import { hashOfPrefix, type PrefixHashOf, PrefixLog } from './prefix-log.ts';
@@ -55,11 +55,11 @@ export class JournalMirror implements JournalView {
   private checkpoints: { readonly record: unknown; readonly position: number }[] = [];
   /** The durable index before the last snapshot that replaced the whole log. */
   private durableBefore = 0;
-  private readonly read: (record: unknown) => RecordView;
+  private readonly contract: Pick<NodeContract, 'record'>;
 
-  constructor(id: NodeId, read: (record: unknown) => RecordView, facts: Facts, prefixHashOf: PrefixHashOf) {
+  constructor(id: NodeId, contract: Pick<NodeContract, 'record'>, facts: Facts, prefixHashOf: PrefixHashOf) {
     this.id = id;
-    this.read = read;
+    this.contract = contract;
     this.facts = facts;
     this.prefixHashOf = prefixHashOf;
   }
@@ -169,7 +169,9 @@ export class JournalMirror implements JournalView {
   }
 
   private fold(written: unknown): void {
-    this.change(this.read(written), written, ++this.length);
+    const position = ++this.length;
+    const record = this.contract.record?.(written) ?? null;
+    if (record !== null) this.change(record, written, position);
   }
 
   private change(record: RecordView, written: unknown, position: number): void {

@@ -1,7 +1,7 @@
 /** The mirrors of all nodes of one run. */
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../protocol.ts';
-import type { NodeContract, NodeState, RecordView, StatePart } from '../contract.ts';
+import type { NodeContract, NodeState, StatePart } from '../contract.ts';
 import type { Facts } from '../facts.ts';
 import { JournalMirror } from './journal-mirror.ts';
 import { placed } from './log-mirror.ts';
@@ -71,8 +71,7 @@ export class Mirrors {
 
   private add(id: NodeId): Mirror {
     const { contract, facts, prefixHashOf, initial } = this;
-    const read = (record: unknown): RecordView => contract.record?.(record) ?? NOTHING;
-    const journal = new JournalMirror(id, read, facts, prefixHashOf);
+    const journal = new JournalMirror(id, contract, facts, prefixHashOf);
     return this.mirrors[id] = { node: new NodeMirror(id, initial, journal, facts, prefixHashOf, contract), journal };
   }
 }
@@ -87,8 +86,6 @@ function checkParts(view: NodeState, { omits = [] }: NodeContract): void {
 }
 
 const SCALARS = ['currentTerm', 'votedFor', 'role', 'leader', 'commitIndex', 'lastApplied'] as const;
-
-const NOTHING: RecordView = { type: 'truncate', fromIndex: Infinity };
 
 /** The optional parts of a node's view, and a member that shows whether each is there. */
 const PARTS: readonly (readonly [StatePart, keyof NodeState])[] = [

@@ -7,17 +7,15 @@ import { at } from '../../base/assert.ts';
 import { IMPOSSIBLE } from './model.ts';
 import type { Answer, Call, Value, ValueModel } from './models.ts';
 
-/** An operation of a client. `calledAt` and `answeredAt` are positions in one sequence of all calls and answers. */
+/** An operation of a client. `callPlace` and `answerPlace` are places in one sequence of all calls and answers. */
 export interface OrderedOperation {
   readonly call: Call;
-  readonly calledAt: number;
-  /** Infinity if the operation was never answered. */
-  readonly answeredAt: number;
+  readonly callPlace: number;
+  /** Null if the operation was never answered. */
+  readonly answerPlace: number | null;
   readonly answer: Answer;
   /** The log position in the answer. */
   readonly position: number;
-  /** How often the operation may take effect in addition to the effect that was answered. */
-  readonly moreEffects: number;
   /** Of a read that may return an old value: the lowest position that it may read from; null for other operations. */
   readonly mayReadFrom: number | null;
 }
@@ -28,59 +26,60 @@ export interface Effect {
   readonly operation: number;
 }
 
-interface Step extends Effect {
+interface Step {
+  /** Twice the log position. One more for a read that comes after the entry at this position. */
+  readonly rank: number;
+  readonly operation: OrderedOperation;
   readonly isAnswered: boolean;
 }
 
+/**
+ * `moreEffects` says how often each operation may take effect in addition to the effect that was answered. It is null for an
+ * operation that has failed.
+ */
 export function isExplained(
-  operations: readonly (OrderedOperation | null)[], effects: readonly Effect[], model: ValueModel,
+  operations: readonly OrderedOperation[], moreEffects: readonly (number | null)[], effects: readonly Effect[], model: ValueModel,
 ): boolean {
-  const steps = stepsOf(operations, effects);
+  const steps = stepsOf(operations, moreEffects, effects);
   if (steps === null) return false;
   const states = new Map<string, Value>();
   let latestCall = -1;
-  for (const { operation: number, isAnswered } of steps) {
-    const operation = at(operations, number);
-    if (operation === null) return false;
-    const { call, answer, calledAt, answeredAt, mayReadFrom, position } = operation;
+  for (const { operation, isAnswered } of steps) {
+    const { call, answer, callPlace, answerPlace, mayReadFrom, position } = operation;
     const state = model.step(states.get(call.key) ?? null, call, isAnswered ? answer : null, !isAnswered);
     if (state === IMPOSSIBLE) return false;
     states.set(call.key, state);
     // An operation comes after all operations that were answered before it was called.
-    if (isAnswered && answeredAt < latestCall) return false;
-    if (mayReadFrom === null) latestCall = Math.max(latestCall, calledAt);
+    if (isAnswered && answerPlace !== null && answerPlace < latestCall) return false;
+    if (mayReadFrom === null) latestCall = Math.max(latestCall, callPlace);
     else if (position < mayReadFrom) return false;
   }
   return true;
 }
 
 /** The effects in the order of the log. Reads that are not in the log come after the entry from which they read. */
-function stepsOf(operations: readonly (OrderedOperation | null)[], effects: readonly Effect[]): readonly Step[] | null {
-  const left = operations.map((operation) => operation?.moreEffects ?? 0);
+function stepsOf(
+  operations: readonly OrderedOperation[], moreEffects: readonly (number | null)[], effects: readonly Effect[],
+): readonly Step[] | null {
+  const left = moreEffects.slice();
   const isInLog = operations.map(() => false);
   const steps: Step[] = [];
   for (const { position, operation: number } of effects) {
     const operation = at(operations, number);
-    if (operation === null) return null;
-    const isAnswered = operation.position === position && operation.answeredAt < Infinity;
+    const more = at(left, number);
+    if (more === null) return null;
+    const isAnswered = operation.position === position && operation.answerPlace !== null;
     if (isAnswered) isInLog[number] = true;
     else if (operation.call.type === 'read') continue;
-    else if (at(left, number) === 0) return null;
-    else left[number] = at(left, number) - 1;
-    steps.push({ position, operation: number, isAnswered });
+    else if (more === 0) return null;
+    else left[number] = more - 1;
+    steps.push({ rank: 2 * position, operation, isAnswered });
   }
   for (let number = 0; number < operations.length; number++) {
     const operation = at(operations, number);
-    if (operation === null || operation.answeredAt === Infinity || isInLog[number] === true) continue;
+    if (operation.answerPlace === null || isInLog[number] === true) continue;
     if (operation.call.type !== 'read') return null;
-    steps.push({ position: operation.position + READ_LATER, operation: number, isAnswered: true });
+    steps.push({ rank: 2 * operation.position + 1, operation, isAnswered: true });
   }
-  return steps.sort((one, other) => one.position - other.position || calledAt(operations, one) - calledAt(operations, other));
-}
-
-/** Positions are whole numbers. */
-const READ_LATER = 0.5;
-
-function calledAt(operations: readonly (OrderedOperation | null)[], { operation }: Step): number {
-  return operations[operation]?.calledAt ?? 0;
+  return steps.sort((one, other) => one.rank - other.rank || one.operation.callPlace - other.operation.callPlace);
 }

@@ -2,7 +2,7 @@
  * Draws nodes from their description. A node's state changes in place, so a picture copies the values that it shows. Log entries
  * are immutable and shared, and become cells when a reader looks at them.
  */
-import type { FollowerProgress, LogEntry, NodeContract, NodeState, RecordView } from '../../facts/contract.ts';
+import type { FollowerProgress, LogEntry, NodeContract, NodeState } from '../../facts/contract.ts';
 import { Facts } from '../../facts/facts.ts';
 import { JournalMirror } from '../../facts/observe/journal-mirror.ts';
 import type { Role } from '../../facts/views.ts';
@@ -13,7 +13,6 @@ import type { TellCommand } from './changes.ts';
 
 export function picturesOf(contract: NodeContract, tellCommand: TellCommand): Pictures {
   const journals = new Map<NodeId, JournalMirror>();
-  const read = (record: unknown): RecordView => contract.record?.(record) ?? { type: 'truncate', fromIndex: Infinity };
   const drawn = new Map<NodeId, Drawn>();
   const views = new Map<unknown, NodeState>();
   let members: readonly NodeId[] = [];
@@ -23,7 +22,7 @@ export function picturesOf(contract: NodeContract, tellCommand: TellCommand): Pi
         views.set(state, contract.view(state));
         members = membersOf(contract.members(state));
         if (contract.record === undefined) return;
-        const journal = new JournalMirror(node, read, new Facts(), () => undefined);
+        const journal = new JournalMirror(node, contract, new Facts(), () => undefined);
         journal.recover(recovered);
         journals.set(node, journal);
       },

@@ -21,7 +21,7 @@ function mirror(): {
     })],
     goals: [],
   });
-  const journal = new JournalMirror(1, (record) => record as JournalRecord, checks.facts, () => undefined);
+  const journal = new JournalMirror(1, { record: (record) => record as JournalRecord }, checks.facts, () => undefined);
   return { journal, told, write: (...records) => journal.write(records, journal.length + records.length) };
 }
 
@@ -55,7 +55,7 @@ test('a cut is no longer to come when it is told, and later ones are', () => {
     checkers: [() => ({ name: 'listener', class: 'rule', onDurableCut: () => pending.push(journal.pendingCut) })],
     goals: [],
   });
-  const journal = new JournalMirror(1, (record) => record as JournalRecord, checks.facts, () => undefined);
+  const journal = new JournalMirror(1, { record: (record) => record as JournalRecord }, checks.facts, () => undefined);
   journal.write([append(1, 1), append(2, 1), append(3, 1)], 3);
   journal.durable(3);
   journal.write([{ type: 'truncate', fromIndex: 2 }, append(2, 2)], 5);
@@ -166,7 +166,7 @@ test('what is durably dropped is told once it is, and what a lost disk has lost 
     checkers: [() => ({ name: 'listener', class: 'rule', onDurableCut: (_id, fromIndex) => cuts.push(fromIndex) })],
     goals: [],
   });
-  const journal = new JournalMirror(1, (record) => record as JournalRecord, checks.facts, () => undefined);
+  const journal = new JournalMirror(1, { record: (record) => record as JournalRecord }, checks.facts, () => undefined);
   journal.write([append(1, 1), append(2, 1), { type: 'truncate', fromIndex: 2 }], 3);
   journal.durable(2);
   expect([cuts, journal.pendingCut]).toEqual([[], 2]);
