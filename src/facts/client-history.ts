@@ -21,6 +21,7 @@ interface Recorded extends OrderedOperation {
   /** The events of the call and of the answer, or 0 if they are unknown. */
   readonly calledAt: number;
   answeredAt: number;
+  /** These are set when the answer arrives. */
   answerPlace: number | null;
   position: number;
   answer: Answer;
@@ -104,7 +105,7 @@ export class ClientHistory {
 
   /** Whether the order of the log explains all answers. If not, another order may still do so. */
   isExplainedByLog(model: ValueModel): boolean {
-    return isExplained(this.recorded, this.recorded.map(moreEffects), this.effects, model);
+    return isExplained(this.recorded, this.recorded.map(moreEffectsOf), this.effects, model);
   }
 
   /** Returns the events in which an operation of the view was called and answered, if they are known. */
@@ -162,7 +163,7 @@ function moreAttempts({ call, isOnce, state, doubts }: Recorded): number {
 }
 
 /** Null if the operation failed, so that it must not take effect. */
-function moreEffects(recorded: Recorded): number | null {
+function moreEffectsOf(recorded: Recorded): number | null {
   if (recorded.state === 'failed') return null;
   return moreAttempts(recorded) + (recorded.state === 'answered' ? 0 : 1);
 }

@@ -1,5 +1,5 @@
 /**
- * Passes each fact to its listeners, in the order in which they were added. A listener that throws is reported to `onThrow`,
+ * Passes each fact to its listeners, in the order in which they were added. A listener that throws is reported to `blame`,
  * and the others still get the fact.
  */
 import { present } from '../base/assert.ts';
@@ -7,6 +7,8 @@ import { Facts } from './facts.ts';
 import { type Hear, type Listener, type OnThrow, tellerMakerOf } from './tellers.ts';
 
 export type Member = readonly [owner: string, listener: Partial<Facts>];
+
+type Blame = (owner: string, error: unknown) => void;
 
 /** The listeners of one fact. A listener that was removed leaves `undefined`, so that the others keep their places. */
 interface Audience {
@@ -20,19 +22,21 @@ export class FactStream {
   private readonly audiences = new Map<keyof Facts, Audience>();
   private readonly onThrow: OnThrow;
 
-  /** Calling a function of `facts` tells that fact to the listeners. Those of the same class must listen to the same facts. */
-  constructor(facts: Facts, members: readonly Member[], onThrow: (owner: string, error: unknown) => void) {
+  /** Calling a function of `facts` tells that fact to the listeners. A listener is a plain object, or an instance with methods. */
+  constructor(facts: Facts, members: readonly Member[], blame: Blame) {
     const all = [...members];
     this.facts = facts;
     this.members = all;
-    this.onThrow = reporting(all, onThrow);
+    this.onThrow = blaming(all, blame);
     for (const [, listener] of members) {
-      for (const fact of rememberedFactsOf(listener)) this.audienceOf(fact).listeners.push(listener);
+      for (const fact of factsOf(listener)) this.audienceOf(fact).listeners.push(listener);
     }
     for (const audience of this.audiences.values()) this.connect(audience);
   }
 
-  add(owner: string, listener: Partial<Facts>): void {
+  /** Copies the functions of `given`, because a user may change that object later, or add it again. */
+  add(owner: string, given: Partial<Facts>): void {
+    const listener = { ...given };
     this.members.push([owner, listener]);
     for (const fact of factsOf(listener)) {
       const audience = this.audienceOf(fact);
@@ -64,29 +68,31 @@ export class FactStream {
   }
 }
 
-function reporting(members: readonly Member[], onThrow: (owner: string, error: unknown) => void): OnThrow {
+function blaming(members: readonly Member[], blame: Blame): OnThrow {
   return (thrower, error) => {
     const [owner] = present(members.find(([, listener]) => listener === thrower), 'each listener has an owner');
-    onThrow(owner, error);
+    blame(owner, error);
   };
 }
 
-const NAMES: ReadonlySet<string> = new Set(Object.keys(new Facts()));
-const factsByClass = new WeakMap<object, readonly (keyof Facts)[]>();
-
 function factsOf(listener: Partial<Facts>): readonly (keyof Facts)[] {
-  const names = listener.constructor === Object ? Object.keys(listener) : [...NAMES];
-  return names.filter(isFact).filter((fact) => listener[fact] !== undefined);
+  const prototype = Reflect.getPrototypeOf(listener);
+  if (prototype !== null && prototype !== Object.prototype) return methodsOf(prototype);
+  return Object.keys(listener).filter(isFact).filter((fact) => typeof listener[fact] === 'function');
 }
 
-/** The methods of a class are searched only once, because each run has dozens of listeners. */
-function rememberedFactsOf(listener: Partial<Facts>): readonly (keyof Facts)[] {
-  const { constructor } = listener;
-  if (constructor === Object) return factsOf(listener);
-  let facts = factsByClass.get(constructor);
-  if (facts === undefined) factsByClass.set(constructor, facts = factsOf(listener));
-  return facts;
+/** Each run has dozens of listeners, so the methods of each class are listed only once. */
+const methodsByPrototype = new WeakMap<object, readonly (keyof Facts)[]>();
+
+function methodsOf(prototype: object): readonly (keyof Facts)[] {
+  const known = methodsByPrototype.get(prototype);
+  if (known !== undefined) return known;
+  const methods = Object.getOwnPropertyNames(prototype).filter(isFact);
+  methodsByPrototype.set(prototype, methods);
+  return methods;
 }
+
+const NAMES: ReadonlySet<string> = new Set(Object.keys(new Facts()));
 
 function isFact(name: string): name is keyof Facts {
   return NAMES.has(name);

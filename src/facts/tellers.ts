@@ -1,5 +1,5 @@
 /**
- * Creates the function that tells one fact to its listeners, one after the other.
+ * Creates tellers. A teller is the function that tells one fact to its listeners, one after the other.
  *
  * V8 optimises a call only if it always reaches the same function. In a loop over listeners, a single call would reach
  * all listeners of all facts. So this file writes the loop out for each fact, with a call of its
@@ -35,6 +35,7 @@ function generated(fact: keyof Facts, places: number): MakeTeller {
   const names = Array.from({ length: places }, (_, place) => `listener${place}`);
   const calls = names.map((name) =>
     `try { if (${name} !== undefined) ${name}.${fact}(a, b, c, d, e); } catch (error) { onThrow(${name}, error); }`);
+  // V8 would check at each use of a `const` that it has been initialised.
   const source = `
     ${names.map((name, place) => `var ${name} = listeners[${place}];`).join('\n')}
     return function ${fact}(a, b, c, d, e) {

@@ -51,6 +51,7 @@ export class Disk {
   /** Makes the next sync fail when it ends. */
   error: { readonly downUs: Micros | undefined } | null = null;
   private readonly settings: DiskSettings;
+  /** How long syncs take. It differs from `settings.sync` after the heal. */
   private sync: Latency;
   private readonly choices: Chooser;
   private readonly protocol: Pick<Protocol, 'supersedes'>;
@@ -68,7 +69,7 @@ export class Disk {
   private durableCount: number;
   private keptCount: number;
   private waiting: PendingWrite[] = [];
-  /** The writes of the running sync, or else of the last one. */
+  /** The writes of the running sync. Meaningless while `runningLength` is 0. */
   private running: PendingWrite[] = [];
   /** Durable writes whose effects are being released, one after the other. */
   private releasing: PendingWrite[] | null = null;

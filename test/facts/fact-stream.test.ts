@@ -19,30 +19,35 @@ test('listeners can be plain objects or instances of classes, and get a fact in 
   const seen: number[] = [];
   const look = { onHeal: () => seen.push(counter.heals) };
   const { facts, stream } = streamOf([['before', look], ['counter', counter]]);
-  stream.add('after', { ...look });
+  stream.add('after', look);
   facts.onHeal();
   expect(seen).toEqual([0, 1]);
 });
 
-test('an added instance may listen to other facts than earlier instances of its class', () => {
-  let retries = 0;
-  const { facts, stream } = streamOf([['counter', new Counter()]]);
-  stream.add('special', Object.assign(new Counter(), { onRetried: () => retries++ }));
-  facts.onRetried();
-  expect(retries).toBe(1);
+test('an added listener keeps the functions that it had then', () => {
+  let heals = 0;
+  const listener: Partial<Facts> = { onHeal: () => heals++ };
+  const { facts, stream, thrown } = streamOf([]);
+  stream.add('changed', listener);
+  delete listener.onHeal;
+  facts.onHeal();
+  expect([heals, thrown]).toEqual([1, []]);
 });
 
-test('a member that is undefined is not called', () => {
-  const { facts, thrown } = streamOf([['empty', { onHeal: undefined } as unknown as Partial<Facts>]]);
+test.each([undefined, null])('a member that is %s is not called', (onHeal) => {
+  const { facts, stream, thrown } = streamOf([]);
+  stream.add('empty', { onHeal } as unknown as Partial<Facts>);
   facts.onHeal();
   expect(thrown).toEqual([]);
 });
 
-test('an error is reported with the owner of the listener that threw it', () => {
+test('an error is reported with the owner of the listener that threw it, even if two owners have added the same one', () => {
   const { facts, stream, thrown } = streamOf([['counter', new Counter()]]);
-  stream.add('late', { onHeal() { throw new Error('broken'); } });
+  const broken = { onHeal() { throw new Error('broken'); } };
+  stream.add('one', broken);
+  stream.add('other', broken);
   facts.onHeal();
-  expect(thrown).toEqual(['late: Error: broken']);
+  expect(thrown).toEqual(['one: Error: broken', 'other: Error: broken']);
 });
 
 test('all listeners of a removed owner still get the current fact, but no later one', () => {

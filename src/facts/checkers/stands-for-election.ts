@@ -19,7 +19,7 @@ export class StandsForElection implements Checker {
   private readonly limitUs: Micros;
   /** By node. */
   private readonly nodes: (NodeView | undefined)[] = [];
-  /** When each node last had a reason to restart its election timer. Undefined: it leads, and need not hear from anybody. */
+  /** When each node last had a reason to restart its election timer. Undefined while it leads, and before its first start. */
   private readonly activeUs: (Micros | undefined)[] = [];
   /** Nodes that ask for pre-votes. They repeat this until they get an answer, and no other fact tells it. */
   private readonly asking = new Set<NodeId>();

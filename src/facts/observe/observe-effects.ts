@@ -7,7 +7,7 @@ import type { Mirror, Mirrors } from './mirrors.ts';
 import { hashOf, hashValue } from './prefix-log.ts';
 import type { Requests } from './requests.ts';
 
-/** Its methods are called like those of an `Observer`. */
+/** Each public method implements the method of `Observer` with the same name. */
 export class EffectObserver {
   private readonly contract: NodeContract;
   private readonly facts: Facts;

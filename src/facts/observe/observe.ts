@@ -28,6 +28,7 @@ export function observe(contract: NodeContract, { facts, prefixHashOf, ...answer
   const steps = new StepObserver(contract, facts, mirrors, requests);
   const effects = new EffectObserver(contract, facts, mirrors, requests);
   const { settled = yes, mayProbe = yes, members = () => mirrors.all().map(({ id }) => id) } = answers;
+  // The result is a plain object, because users may copy it. The frequent calls go on to classes, which V8 optimises better.
   // If the parts were spread into the result, its layout in memory would be different in each run, and each call would take longer.
   return {
     phase, fault, linkChanged, paused, undelivered, duplicated, booted, refused, crashed, retired,

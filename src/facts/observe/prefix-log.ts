@@ -22,9 +22,9 @@ interface TermSpan {
 export class PrefixLog implements LogView {
   base: number;
   lastIndex: number;
-  /** By index, from `base` on. */
+  /** The hash of each prefix, by its last index, from `base` on. */
   private hashes: number[];
-  /** The term of the last entry, and the earlier ones behind it. */
+  /** The span of the last entry. It links to the earlier spans, which stay after a compaction. */
   private newest: TermSpan;
 
   constructor(base = 0, term = 0, prefixHash = 0) {

@@ -27,15 +27,15 @@ export interface Effect {
 }
 
 interface Step {
-  /** Twice the log position. One more for a read that comes after the entry at this position. */
+  /** The sort key. An entry has twice its log position. A read that is not in the log has the odd number after that of its entry. */
   readonly rank: number;
   readonly operation: OrderedOperation;
   readonly isAnswered: boolean;
 }
 
 /**
- * `moreEffects` says how often each operation may take effect in addition to the effect that was answered. It is null for an
- * operation that has failed.
+ * Whether `effects` explain all answers. `moreEffects[i]` is how often `operations[i]` may take effect in addition to the effect
+ * that was answered, or null if that operation has failed.
  */
 export function isExplained(
   operations: readonly OrderedOperation[], moreEffects: readonly (number | null)[], effects: readonly Effect[], model: ValueModel,
