@@ -2,8 +2,8 @@
  * Remembers what a leader knew about its followers, and when it last heard from each. Tells the progress of replication.
  */
 import { present } from '../../base/assert.ts';
-import type { Micros, NodeId } from '../../protocol.ts';
-import type { FollowerProgress } from '../contract.ts';
+import type { Micros, NodeEvent, NodeId } from '../../protocol.ts';
+import type { FollowerProgress, Meaning } from '../contract.ts';
 import type { Facts } from '../facts.ts';
 import type { ConfigurationView, NodeView } from '../views.ts';
 
@@ -57,21 +57,19 @@ export class FollowersMirror {
     for (const { id } of this.progress) this.compare(present(this.followed[id], 'each follower of the progress is known'));
   }
 
-  /** Follows a step of the leader in which the followers may have become others. */
-  step(progress: readonly FollowerProgress[], nowUs: Micros): void {
-    if (progress === this.progress) return;
-    this.take(progress, nowUs);
-    this.compareAll();
-  }
-
   /**
-   * A follower answered a message of `term`. What the leader knows about it changes only then: sending entries ahead merely
-   * raises `nextIndex`.
+   * Follows a step of the leader. What it knows about a follower changes only when that follower answers: sending entries
+   * ahead merely raises `nextIndex`.
    */
-  hear(from: NodeId, term: number, nowUs: Micros): void {
-    const followed = this.followed[from];
+  follow(progress: readonly FollowerProgress[], event: NodeEvent, heard: Meaning | null): void {
+    if (progress !== this.progress) {
+      this.take(progress, event.nowUs);
+      this.compareAll();
+    }
+    if (heard === null || heard.type !== 'acknowledgement' || event.type !== 'message') return;
+    const followed = this.followed[event.from];
     if (followed === undefined) return;
-    if (term === this.node.currentTerm) followed.heardUs = nowUs;
+    if (heard.term === this.node.currentTerm) followed.heardUs = event.nowUs;
     this.compare(followed);
   }
 

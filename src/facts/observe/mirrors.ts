@@ -8,18 +8,12 @@ import { placed } from './log-mirror.ts';
 import { NodeMirror } from './node-mirror.ts';
 import type { PrefixHashOf } from './prefix-log.ts';
 
-/** A node and its journal. */
-export interface Mirror {
-  readonly node: NodeMirror;
-  readonly journal: JournalMirror;
-}
-
 /** All nodes that have started. */
 export class Mirrors {
   private readonly contract: NodeContract;
   private readonly facts: Facts;
   private readonly prefixHashOf: PrefixHashOf;
-  private readonly mirrors: (Mirror | undefined)[] = [];
+  private readonly mirrors: (NodeMirror | undefined)[] = [];
   /** By node. */
   private readonly views: NodeState[] = [];
   private initial = placed({ voters: [], oldVoters: null, learners: [] }, 0);
@@ -41,8 +35,8 @@ export class Mirrors {
     }
     const view = contract.view(state);
     if (this.views.length === 0) checkParts(view, contract);
-    const { node, journal } = this.of(id);
-    if (contract.record !== undefined) journal.recover(recovered);
+    const node = this.of(id);
+    if (contract.record !== undefined) node.journal.recover(recovered);
     this.views[id] = view;
     node.boot(view);
   }
@@ -61,18 +55,18 @@ export class Mirrors {
     return this.mirrors[id] !== undefined;
   }
 
-  of(id: NodeId): Mirror {
+  of(id: NodeId): NodeMirror {
     return this.mirrors[id] ?? this.add(id);
   }
 
   all(): readonly NodeMirror[] {
-    return this.mirrors.flatMap((mirror) => (mirror === undefined ? [] : mirror.node));
+    return this.mirrors.filter((mirror) => mirror !== undefined);
   }
 
-  private add(id: NodeId): Mirror {
+  private add(id: NodeId): NodeMirror {
     const { contract, facts, prefixHashOf, initial } = this;
     const journal = new JournalMirror(id, contract, facts, prefixHashOf);
-    return this.mirrors[id] = { node: new NodeMirror(id, initial, journal, facts, prefixHashOf, contract), journal };
+    return this.mirrors[id] = new NodeMirror(id, initial, journal, facts, prefixHashOf, contract);
   }
 }
 

@@ -8,9 +8,10 @@ import type {
   EntryId, FollowerProgress, LogEntry, Meaning, NodeContract, NodeState, ReadIndex, SnapshotState,
 } from '../contract.ts';
 import type { Facts } from '../facts.ts';
-import type { ConfigurationView, JournalView, NodeView, Role, SnapshotView } from '../views.ts';
+import type { ConfigurationView, NodeView, Role, SnapshotView } from '../views.ts';
 import { isSameConfiguration } from '../quorum.ts';
 import { FollowersMirror } from './followers-mirror.ts';
+import type { JournalMirror } from './journal-mirror.ts';
 import { LogMirror, placed } from './log-mirror.ts';
 import type { PrefixHashOf, PrefixLog } from './prefix-log.ts';
 
@@ -33,7 +34,7 @@ export class NodeMirror implements NodeView {
   isWaiting = false;
   replaced: ConfigurationView | null = null;
   readonly log: PrefixLog;
-  readonly journal: JournalView;
+  readonly journal: JournalMirror;
   /** The node itself, which changes in each step; null before its first start. */
   private state: NodeState | null = null;
   private readonly facts: Facts;
@@ -55,7 +56,7 @@ export class NodeMirror implements NodeView {
   private readonly mayResume: boolean;
 
   constructor(
-    id: NodeId, initial: ConfigurationView, journal: JournalView, facts: Facts, prefixHashOf: PrefixHashOf,
+    id: NodeId, initial: ConfigurationView, journal: JournalMirror, facts: Facts, prefixHashOf: PrefixHashOf,
     { logsConfigurations = true, resumesLeadership = false }: Pick<NodeContract, 'logsConfigurations' | 'resumesLeadership'>,
   ) {
     this.mayResume = resumesLeadership;
@@ -114,66 +115,59 @@ export class NodeMirror implements NodeView {
 
   /** Follows a step. `heard` is the meaning of the message that the node received in it. */
   step(event: NodeEvent, heard: Meaning | null): void {
-    const { state } = this;
+    const { state, facts, commitIndex, lastApplied, currentTerm, role, snapshot } = this;
     if (state === null) throw new AssertionError('only a node that has started takes steps', [this.id]);
-    if (this.isWaiting !== (state.isWaiting ?? false)) this.followDisk();
-    if (this.isChanged(state)) this.tellStep(state, event, heard);
-    else if (state.role === 'leader') this.followProgress(state, event, heard);
-  }
-
-  private followDisk(): void {
-    if (this.isWaiting) this.facts.onDiskAwaited(this);
-    this.isWaiting = !this.isWaiting;
-  }
-
-  /** Most steps change nothing but what a leader knows about its followers. */
-  private isChanged(state: NodeState): boolean {
-    const { log, votesGranted, preVotesGranted, transfer } = state;
-    return state.commitIndex !== this.commitIndex || state.lastApplied !== this.lastApplied || state.currentTerm !== this.currentTerm
-      || (log.lowestChange ?? 0) <= Math.max(log.lastIndex, this.log.lastIndex) || log.baseIndex !== this.log.base
-      || state.role !== this.role || state.leader !== this.leader || state.votedFor !== this.votedFor
-      || (state.snapshot ?? null) !== this.taken || state.adopted !== this.adopted
-      || (state.reception ?? null) !== null || this.reception !== null
-      || (votesGranted !== undefined && votesGranted.length !== this.votes)
-      || (preVotesGranted ?? null) !== null || this.preVotes !== 0
-      || (transfer ?? null) !== null || this.target !== null;
-  }
-
-  private tellStep(state: NodeState, event: NodeEvent, heard: Meaning | null): void {
-    const { facts, currentTerm, votedFor, role, leader, commitIndex, lastApplied, configuration } = this;
     this.replaced = null;
-    this.takeScalars(state);
-    let isChanged = this.commitIndex !== commitIndex || this.lastApplied !== lastApplied;
-    if (this.currentTerm !== currentTerm || this.votedFor !== votedFor || this.role !== role || this.leader !== leader) {
-      isChanged = true;
-      this.tellRole(state, event.nowUs, { currentTerm, votedFor, role, leader });
+    const isUnusual = this.isUnusual(state);
+    let isChanged = isUnusual && this.followUnusual(state, event, heard);
+    this.commitIndex = state.commitIndex;
+    this.lastApplied = state.lastApplied;
+    const { log } = state;
+    if (isUnusual || (log.lowestChange ?? 0) <= Math.max(log.lastIndex, this.log.lastIndex)) {
+      const { configuration } = this;
+      if (this.mirrored.step(log, this.snapshot)) isChanged = true;
+      if (this.configuration !== configuration || (isUnusual && !isSameAdopted(state.adopted, this.adopted))) {
+        this.tellConfiguration(configuration, state);
+      }
     }
-    this.tellVotes(state);
-    const snapshot = state.snapshot ?? null;
-    const isNewSnapshot = !isSameSnapshot(snapshot, this.taken);
-    const isInstalled = isNewSnapshot && heard?.type === 'chunk';
-    if (isNewSnapshot) this.takeSnapshot(snapshot);
-    if (isInstalled && this.snapshot !== null) {
-      const { index, term } = this.snapshot;
-      facts.onSnapshotInstalled(this, this.snapshot, this.log.has(index, term));
+    if (this.commitIndex > commitIndex) facts.onCommit(this, commitIndex, role === 'leader' && this.currentTerm === currentTerm);
+    if (isUnusual && this.snapshot !== snapshot && this.snapshot !== null && heard?.type !== 'chunk') {
+      facts.onSnapshotTaken(this, this.snapshot);
     }
-    if (this.mirrored.step(state.log, this.snapshot)) isChanged = true;
-    if (this.configuration !== configuration || !isSameAdopted(state.adopted, this.adopted)) {
-      this.tellConfiguration(configuration, state);
-    }
-    if (this.commitIndex > commitIndex) {
-      facts.onCommit(this, commitIndex, role === 'leader' && this.currentTerm === currentTerm);
-    }
-    if (isNewSnapshot && !isInstalled && this.snapshot !== null) facts.onSnapshotTaken(this, this.snapshot);
-    if (this.role === 'leader') this.followProgress(state, event, heard);
-    if (isChanged || isNewSnapshot) facts.onStep(this);
+    if (this.role === 'leader') this.followers.follow(state.progress ?? NO_FOLLOWERS, event, heard);
+    if (isChanged || this.commitIndex !== commitIndex || this.lastApplied !== lastApplied) facts.onStep(this);
   }
 
-  private followProgress({ progress = NO_FOLLOWERS }: NodeState, event: NodeEvent, heard: Meaning | null): void {
-    const { followers } = this;
-    followers.step(progress, event.nowUs);
-    if (heard === null || event.type !== 'message') return;
-    if (heard.type === 'acknowledgement') followers.hear(event.from, heard.term, event.nowUs);
+  /**
+   * A usual step changes at most the end of the log, the commit and applied indexes, and what a leader knows about its
+   * followers. V8 compares two numbers faster than values that may be null, so -1 stands for no node.
+   */
+  private isUnusual(state: NodeState): boolean {
+    const { votesGranted } = state;
+    return state.currentTerm !== this.currentTerm || state.role !== this.role
+      || (state.leader ?? -1) !== (this.leader ?? -1) || (state.votedFor ?? -1) !== (this.votedFor ?? -1)
+      || (state.snapshot ?? null) !== this.taken || state.adopted !== this.adopted || state.log.baseIndex !== this.log.base
+      || (votesGranted !== undefined && votesGranted.length !== this.votes) || this.preVotes !== 0
+      || (state.reception ?? state.preVotesGranted ?? state.transfer ?? this.reception ?? this.target) !== null
+      || this.isWaiting !== (state.isWaiting ?? false);
+  }
+
+  /** Tells the facts that come before those of the log. Returns whether the term, vote, role, leader or snapshot has changed. */
+  private followUnusual(state: NodeState, { nowUs }: NodeEvent, heard: Meaning | null): boolean {
+    const { facts, currentTerm, votedFor, role, leader } = this;
+    const { isWaiting = false, snapshot = null } = state;
+    if (this.isWaiting && !isWaiting) facts.onDiskAwaited(this);
+    this.isWaiting = isWaiting;
+    this.takeScalars(state);
+    const isChanged = this.currentTerm !== currentTerm || this.votedFor !== votedFor || this.role !== role || this.leader !== leader;
+    if (isChanged) this.tellRole(state, nowUs, { currentTerm, votedFor, role, leader });
+    this.tellVotes(state);
+    if (isSameSnapshot(snapshot, this.taken)) return isChanged;
+    this.takeSnapshot(snapshot);
+    if (heard?.type === 'chunk' && this.snapshot !== null) {
+      facts.onSnapshotInstalled(this, this.snapshot, this.log.has(this.snapshot.index, this.snapshot.term));
+    }
+    return true;
   }
 
   private tellConfiguration(previous: ConfigurationView, state: NodeState): void {
@@ -231,7 +225,7 @@ export class NodeMirror implements NodeView {
       const ledBefore = previous.role === 'leader';
       const withoutQuorumUs = ledBefore ? nowUs - followers.quorumHeardUs(this.configuration, nowUs) : 0;
       facts.onRole(this, { from: previous.role, fromTerm: previous.currentTerm, withoutQuorumUs });
-      followers.clear();
+      if (ledBefore) followers.clear();
       if (role === 'leader') {
         followers.take(progress, nowUs);
         this.tellLeader(votesGranted);

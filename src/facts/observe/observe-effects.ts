@@ -3,7 +3,8 @@ import { hashWords } from '../../base/digest.ts';
 import type { Answer, Effect, NodeId, RequestId } from '../../protocol.ts';
 import type { Meaning, NodeContract } from '../contract.ts';
 import type { Facts } from '../facts.ts';
-import type { Mirror, Mirrors } from './mirrors.ts';
+import type { Mirrors } from './mirrors.ts';
+import type { NodeMirror } from './node-mirror.ts';
 import { hashOf, hashValue } from './prefix-log.ts';
 import type { Requests } from './requests.ts';
 
@@ -26,12 +27,12 @@ export class EffectObserver {
 
   persisted(id: NodeId, delta: readonly unknown[], then: readonly Effect[], length: number): void {
     const { contract } = this;
-    const mirror = this.mirrors.of(id);
-    if (delta.length > 0 && contract.record !== undefined) mirror.journal.write(delta, length);
+    const node = this.mirrors.of(id);
+    if (delta.length > 0 && contract.record !== undefined) node.journal.write(delta, length);
     for (const effect of then) {
       if (effect.type !== 'send') continue;
       const meaning = contract.message?.(effect.message) ?? null;
-      if (meaning !== null) this.made(mirror, effect.to, meaning);
+      if (meaning !== null) this.made(node, effect.to, meaning);
     }
   }
 
@@ -42,23 +43,20 @@ export class EffectObserver {
   sent(from: NodeId, to: NodeId, message: { readonly type: string }, madeAt: number, hung: boolean): void {
     const meaning = this.contract.message?.(message) ?? null;
     if (meaning === null) return;
-    const { facts } = this;
-    const mirror = this.mirrors.of(from);
-    const { node, journal } = mirror;
-    if (!hung) this.made(mirror, to, meaning);
-    const { type } = meaning;
-    if (type === 'acknowledgement' && meaning.matchIndex !== null) facts.onAckLeft(node, meaning.term, meaning.matchIndex, journal, madeAt);
-    else if (type === 'vote') facts.onGrantLeft(node, meaning.term, to, journal, madeAt);
-    else if (type === 'preVoteRefusal') facts.onPreVoteRefused(node);
-    else if (type === 'takeOver') facts.onTakeOverAsked(node, to);
-    else if (type === 'chunk') facts.onChunkSent(node, to, meaning.snapshot.index, meaning.offset);
+    const node = this.mirrors.of(from);
+    if (meaning.type !== 'acknowledgement') {
+      this.sentOther(node, to, meaning, madeAt, hung);
+    } else if (meaning.matchIndex !== null) {
+      if (!hung) this.facts.onAckMade(node, meaning.term, meaning.matchIndex, node.journal);
+      this.facts.onAckLeft(node, meaning.term, meaning.matchIndex, node.journal, madeAt);
+    }
   }
 
   applied(id: NodeId, index: number, command: unknown, stateHash: number, tookEffect: boolean): void {
     const { facts, requests, commands, effective } = this;
-    const { node } = this.mirrors.of(id);
+    const node = this.mirrors.of(id);
     const entry = node.entryAt(index);
-    const isEntry = entry !== undefined && (entry.command === command || requests.isSame(entry.command, command));
+    const isEntry = entry !== undefined && requests.isSame(entry.command, command);
     facts.onApply(node, index, isEntry ? hashOf(entry) : hashWords(entry?.term ?? 0, hashValue(command)), stateHash);
     if (commands[index] === command && effective[index] === tookEffect) return;
     commands[index] = command;
@@ -72,7 +70,7 @@ export class EffectObserver {
     const attempt = requests.answer(request);
     if (answer.type === 'redirect') facts.onRedirected();
     if (attempt === undefined) return;
-    const { node } = this.mirrors.of(id);
+    const node = this.mirrors.of(id);
     const { asked, command } = attempt;
     facts.onAnswered(node, asked);
     if (answer.type === 'fail') facts.onRefused(node, answer.reason, asked);
@@ -82,7 +80,18 @@ export class EffectObserver {
     facts.onAcknowledged(node, index, entry === undefined || requests.isSame(entry.command, command), asked, value);
   }
 
-  private made({ node, journal }: Mirror, to: NodeId, promise: Meaning): void {
+  private sentOther(node: NodeMirror, to: NodeId, meaning: Meaning, madeAt: number, hung: boolean): void {
+    const { facts } = this;
+    const { type } = meaning;
+    if (!hung) this.made(node, to, meaning);
+    if (type === 'vote') facts.onGrantLeft(node, meaning.term, to, node.journal, madeAt);
+    else if (type === 'preVoteRefusal') facts.onPreVoteRefused(node);
+    else if (type === 'takeOver') facts.onTakeOverAsked(node, to);
+    else if (type === 'chunk') facts.onChunkSent(node, to, meaning.snapshot.index, meaning.offset);
+  }
+
+  private made(node: NodeMirror, to: NodeId, promise: Meaning): void {
+    const { journal } = node;
     if (promise.type === 'vote') this.facts.onGrantMade(node, promise.term, to, journal);
     else if (promise.type === 'acknowledgement' && promise.matchIndex !== null) {
       this.facts.onAckMade(node, promise.term, promise.matchIndex, journal);

@@ -1,12 +1,10 @@
 /** Tells the facts about one step of a node: what the node received, and what its mirror finds changed. */
 import type { Effect, NodeEvent, NodeId, RequestId } from '../../protocol.ts';
-import type { NodeContract } from '../contract.ts';
+import type { Meaning, NodeContract } from '../contract.ts';
 import type { Facts } from '../facts.ts';
 import type { Mirrors } from './mirrors.ts';
 import type { NodeMirror } from './node-mirror.ts';
 import type { Requests } from './requests.ts';
-
-type EventOf<Type extends NodeEvent['type']> = NodeEvent & { readonly type: Type };
 
 /** The number of steps after which the views of the nodes are checked. */
 const CHECKED_STEPS = 100;
@@ -26,35 +24,30 @@ export class StepObserver {
   }
 
   stepped(id: NodeId, event: NodeEvent, effects: readonly Effect[], state: unknown): void {
-    const { node } = this.mirrors.of(id);
+    const node = this.mirrors.of(id);
     if (this.steps < CHECKED_STEPS) {
       this.steps++;
       this.mirrors.checkView(id, state);
     }
+    let heard: Meaning | null = null;
     if (event.type === 'message') {
-      this.receive(node, event, effects);
-    } else {
-      if (event.type === 'request') this.ask(node, event, effects);
-      node.step(event, null);
+      this.facts.onReceived(event.from, id, node);
+      heard = this.contract.message?.(event.message) ?? null;
+      if (heard !== null && heard.type === 'chunk') this.tellChunk(node, heard);
+    } else if (event.type === 'request') {
+      this.ask(node, event, effects);
     }
+    node.step(event, heard);
+    if (effects.length === 0 && heard !== null && heard.type === 'voteRequest') this.facts.onVoteRequestIgnored(node);
     if (node.readIndexes.length > 0) this.tellReadIndexes(node);
   }
 
-  private receive(node: NodeMirror, event: EventOf<'message'>, effects: readonly Effect[]): void {
-    const { facts } = this;
-    facts.onReceived(event.from, node.id, node);
-    const heard = this.contract.message?.(event.message) ?? null;
-    if (heard === null) {
-      node.step(event, null);
-      return;
-    }
-    const { type } = heard;
-    if (type === 'chunk') facts.onChunk(node, heard.snapshot.index, heard.offset, node.piecesOf(heard.snapshot));
-    node.step(event, heard);
-    if (type === 'voteRequest' && effects.length === 0) facts.onVoteRequestIgnored(node);
+  private tellChunk(node: NodeMirror, { snapshot, offset }: Meaning & { readonly type: 'chunk' }): void {
+    this.facts.onChunk(node, snapshot.index, offset, node.piecesOf(snapshot));
   }
 
-  private ask(node: NodeMirror, { request, command }: EventOf<'request'>, effects: readonly Effect[]): void {
+  private ask(node: NodeMirror, event: NodeEvent & { readonly type: 'request' }, effects: readonly Effect[]): void {
+    const { request, command } = event;
     this.facts.onAsked(node, this.requests.arrive(request, command), answers(effects, request), request);
   }
 

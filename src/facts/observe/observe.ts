@@ -91,12 +91,12 @@ function observeNodes(facts: Facts, mirrors: Mirrors): Part<'booted' | 'refused'
       else facts.onRefusedToRun(id, damaged.some(({ synced }) => synced) ? 'synced' : 'unsynced');
     },
     crashed(id, damage) {
-      const { node } = mirrors.of(id);
+      const node = mirrors.of(id);
       node.up = false;
       facts.onCrash(node, damage);
     },
     retired(id) {
-      const { node } = mirrors.of(id);
+      const node = mirrors.of(id);
       node.up = false;
       facts.onRetired(node);
     },

@@ -92,7 +92,10 @@ export class Requests {
 
   /** Whether the command in a log entry is the one that was requested. */
   isSame(held: unknown, asked: unknown): boolean {
-    if (held === asked) return true;
+    return held === asked || this.isEqual(held, asked);
+  }
+
+  private isEqual(held: unknown, asked: unknown): boolean {
     if (held === null || asked === null) return false;
     const [one, other] = [this.describe(held), this.describe(asked)];
     if (one.session > 0 || other.session > 0) return one.session === other.session && one.sequence === other.sequence;

@@ -25,14 +25,14 @@ export function changesOf(contract: NodeContract, tellCommand: TellCommand): Cha
   return {
     tell(id, state, event) {
       if (states.get(id) !== state) {
-        const earlier = mirrors.has(id) ? lifeOf(mirrors.of(id).node) : null;
+        const earlier = mirrors.has(id) ? lifeOf(mirrors.of(id)) : null;
         states.set(id, state);
         views.set(id, contract.view(state));
         step.beginStart(id);
         mirrors.boot(id, state, []);
-        return tellStart(mirrors.of(id).node, earlier === null ? null : { ...earlier, ...step.log });
+        return tellStart(mirrors.of(id), earlier === null ? null : { ...earlier, ...step.log });
       }
-      const { node } = mirrors.of(id);
+      const node = mirrors.of(id);
       const view = views.get(id);
       if (view === undefined) return [];
       const heard = event?.type === 'message' ? contract.message?.(event.message) ?? null : null;

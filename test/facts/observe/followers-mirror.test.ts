@@ -11,10 +11,14 @@ test('a leader may sort its list of followers in place', () => {
   const second = { id: 2, matchIndex: 0, nextIndex: 1, mode: 'replicate' as const };
   const third = { ...second, id: 3 };
   const progress = [second, third];
-  mirror.step(progress, 0);
+  const hear = (from: number) => {
+    const event = { type: 'message', nowUs: 0, wallUs: 0, from, message: { type: 'reply' } } as const;
+    mirror.follow(progress, event, { type: 'acknowledgement', term: 0, matchIndex: null });
+  };
+  hear(2);
   Object.assign(third, { matchIndex: 5, nextIndex: 6 });
   progress.reverse();
-  mirror.hear(2, 0, 1);
-  mirror.hear(3, 0, 2);
+  hear(2);
+  hear(3);
   expect(told).toEqual([[3, 0, 5, 6]]);
 });
