@@ -5,17 +5,17 @@
  */
 import type { Moment } from '../kernel/observer.ts';
 import type { CheckContext, Checker, Report, Unknown, Violation } from './checker.ts';
-import { FactStream, type Member } from './fact-stream.ts';
-import { Facts } from './facts.ts';
+import { FactStream } from './fact-stream.ts';
+import type { Facts } from './facts.ts';
 import { Ghosts } from './ghosts.ts';
-import type { GoalGroup } from './goal-group.ts';
-import type { Gauge, MakeGauge, Measure } from './measure.ts';
+import type { GoalGroup, GoalGroupClass } from './goal-group.ts';
+import type { Gauge, GaugeClass, Measure } from './measure.ts';
 
 export interface ChecksOptions {
   readonly moment: Moment;
   readonly checkers: readonly ((context: CheckContext) => Checker)[];
-  readonly goals: readonly GoalGroup[];
-  readonly gauges?: readonly MakeGauge[];
+  readonly goals: readonly GoalGroupClass[];
+  readonly gauges?: readonly GaugeClass[];
   readonly onViolation?: (violation: Violation) => void;
 }
 
@@ -26,48 +26,40 @@ export class Checks {
   /** In the order of events. */
   readonly violations: Violation[] = [];
   readonly unknowns: Unknown[] = [];
-  private readonly counts = new Map<string, { times: number }>();
   private readonly moment: Moment;
   private readonly onViolation: ((violation: Violation) => void) | undefined;
-  private readonly checkers = new Map<string, Checker>();
+  /** Those that have neither found a violation nor given up. */
+  private checkers: readonly Checker[];
   /** The checkers that have `settled` or `mayProbe`, and so can delay the end of a run. */
-  private waiting: Checker[] = [];
+  private waiting: readonly Checker[];
+  private readonly goals: readonly GoalGroup[];
   private readonly gauges: readonly Gauge[];
   private readonly stream: FactStream;
 
   constructor({ moment, checkers, goals, gauges = [], onViolation }: ChecksOptions) {
-    const facts = new Facts();
-    const ghosts = new Ghosts(moment, facts);
-    this.moment = moment;
-    this.onViolation = onViolation;
-    this.ghosts = ghosts;
-    this.facts = facts;
-    // The ghosts learn each fact before the checkers, which rely on that.
-    const listeners: Member[] = [['ghosts', ghosts]];
-    const reach = (goal: string): void => { (this.counts.get(goal) ?? this.startCount(goal)).times++; };
-    for (const { names, watch } of goals) {
-      listeners.push([`goal ${names[0]} or a related one`, watch(reach, ghosts)]);
-    }
-    this.gauges = gauges.map((make) => make(moment, ghosts));
-    for (const gauge of this.gauges) listeners.push(['gauge', gauge.facts]);
-    // Checkers come last, because some runs have more of them. A listener is called faster if it has the same place in each run.
+    const ghosts = new Ghosts(moment, (entry, previous) => this.facts.onConfigurationCommitted(entry, previous));
     const report: Report = (finding) => this.violated(finding);
     const giveUp = ({ name }: Checker, reason: string): void => this.giveUp(name, reason);
     const context = { moment, ghosts, report, giveUp };
-    for (const create of checkers) {
-      const checker = create(context);
-      this.checkers.set(checker.name, checker);
-      if (checker.settled !== undefined || checker.mayProbe !== undefined) this.waiting.push(checker);
-      listeners.push([checker.name, checker]);
-    }
-    this.stream = new FactStream(facts, listeners, (owner, error) => {
+    this.moment = moment;
+    this.onViolation = onViolation;
+    this.ghosts = ghosts;
+    this.goals = goals.map((Group) => new Group(ghosts));
+    this.gauges = gauges.map((Type) => new Type(moment, ghosts));
+    this.checkers = checkers.map((create) => create(context));
+    this.waiting = this.checkers.filter(({ settled, mayProbe }) => settled !== undefined || mayProbe !== undefined);
+    // The ghosts learn each fact before the others, which rely on that.
+    this.stream = new FactStream([ghosts, ...this.goals, ...this.gauges, ...this.checkers], (owner, error) => {
       this.giveUp(owner, error instanceof Error ? error.message : String(error));
     });
+    this.facts = this.stream.facts;
   }
 
-  /** How often this run has reached each goal. Those that it has not reached are missing. */
-  get reached(): ReadonlyMap<string, { readonly times: number }> {
-    return this.counts;
+  /** How often this run has reached each goal. */
+  reached(): { readonly [goal: string]: number } {
+    const counts = {};
+    for (const { reached } of this.goals) Object.assign(counts, reached);
+    return counts;
   }
 
   /** Tells all later facts to `listener` too. */
@@ -77,7 +69,14 @@ export class Checks {
 
   /** The checkers that have neither found a violation nor given up. */
   names(): readonly Pick<Checker, 'name' | 'class'>[] {
-    return [...this.checkers.values()].map((checker) => ({ name: checker.name, class: checker.class }));
+    return this.checkers.map((checker) => ({ name: checker.name, class: checker.class }));
+  }
+
+  /** Tells no later facts to this checker, or to the listeners of this owner. */
+  stop(owner: string): void {
+    this.checkers = this.checkers.filter(({ name }) => name !== owner);
+    this.waiting = this.waiting.filter(({ name }) => name !== owner);
+    this.stream.remove(owner);
   }
 
   measures(): readonly Measure[] {
@@ -94,16 +93,10 @@ export class Checks {
     return this.waiting.every((checker) => checker.mayProbe?.() ?? true);
   }
 
-  private startCount(goal: string): { times: number } {
-    const count = { times: 0 };
-    this.counts.set(goal, count);
-    return count;
-  }
-
   private violated(finding: Parameters<Report>[0]): void {
     const { checker, clause, kinds, message, source } = finding;
     const involves = finding.involves?.filter((event) => event < this.moment.event) ?? [];
-    if (!this.checkers.has(checker.name)) return;
+    if (!this.checkers.some(({ name }) => name === checker.name)) return;
     this.stop(checker.name);
     const violation: Violation = {
       checker: checker.name,
@@ -126,11 +119,5 @@ export class Checks {
   private giveUp(owner: string, reason: string): void {
     this.stop(owner);
     this.unknowns.push({ checker: owner, reason, event: this.moment.event, timeUs: this.moment.nowUs });
-  }
-
-  private stop(owner: string): void {
-    this.checkers.delete(owner);
-    this.waiting = this.waiting.filter(({ name }) => name !== owner);
-    this.stream.remove(owner);
   }
 }

@@ -55,6 +55,7 @@ interface Placed {
 }
 
 export class Ghosts implements Partial<Facts> {
+  readonly name = 'ghosts';
   /**
    * All prefixes that any log has had, by the index of their last entry. Those of the same index form a
    * linked list, oldest first.
@@ -63,14 +64,16 @@ export class Ghosts implements Partial<Facts> {
   /** The committed log, by index. It has a gap at the start if the cluster starts with a snapshot. */
   private readonly commits: (Committed | undefined)[] = [{ term: 0, prefixHash: 0, leaderTerm: 0, event: 0 }];
   /** The first leader of each term. */
-  private readonly leaderByTerm = new Map<number, First>();
-  /** The first vote of each node, by term and voter. */
-  private readonly votes = new Map<number, Map<NodeId, First>>();
+  private readonly leaderByTerm: (First | undefined)[] = [];
+  /** The first vote of each node, by voter and term. */
+  private readonly votes: ((First | undefined)[] | undefined)[] = [];
   /** The first application of each log entry, by index. */
   private readonly applications: (Applied | undefined)[] = [undefined];
   /** The current leaders of any term, in the order of their elections. */
   private readonly leadersNow: NodeView[] = [];
-  private readonly nodes = new Set<NodeView>();
+  private readonly started: NodeView[] = [];
+  private readonly startedById: (NodeView | undefined)[] = [];
+  private readonly goneNodes = new Set<NodeId>();
   private highestLeaderTerm = 0;
   /** All configurations that any log has had, by index. */
   private readonly placed = new Map<number, Placed[]>();
@@ -82,11 +85,11 @@ export class Ghosts implements Partial<Facts> {
   /** The log index at which each command of a session first took effect. */
   private readonly effects = new BySession<number>();
   private readonly moment: Moment;
-  private readonly facts: Facts;
+  private readonly tellCommitted: Facts['onConfigurationCommitted'];
 
-  constructor(moment: Moment, facts: Facts) {
+  constructor(moment: Moment, tellCommitted: Facts['onConfigurationCommitted']) {
     this.moment = moment;
-    this.facts = facts;
+    this.tellCommitted = tellCommitted;
   }
 
   /** The hash of the first known prefix that ends with an entry of `term` at `index`. */
@@ -111,14 +114,14 @@ export class Ghosts implements Partial<Facts> {
 
   /** Whether `node` has ever had this prefix on disk, as log entries or as a snapshot. */
   hasHeld(node: NodeId, index: number, prefixHash: number): boolean {
-    if (this.isHolder(node, index, prefixHash)) return true;
-    return (this.snapshotOf[node] ?? -1) >= index && this.commits[index]?.prefixHash === prefixHash;
+    return this.isHolder(node, index, prefixHash) || this.hadInSnapshot(node, index, prefixHash);
   }
 
   /** The number of `nodes` for which `hasHeld` is true. */
   countHeld(nodes: readonly NodeId[], index: number, prefixHash: number): number {
+    const holders = this.holderBits(index, prefixHash);
     let count = 0;
-    for (const node of nodes) if (this.hasHeld(node, index, prefixHash)) count++;
+    for (const node of nodes) if (this.bits.has(holders, node) || this.hadInSnapshot(node, index, prefixHash)) count++;
     return count;
   }
 
@@ -150,22 +153,22 @@ export class Ghosts implements Partial<Facts> {
 
   /** The first node that became leader in `term`. */
   leaderOf(term: number): NodeId | undefined {
-    return this.leaderByTerm.get(term)?.node;
+    return this.leaderByTerm[term]?.node;
   }
 
   /** The event in which that node became leader. */
   electionOf(term: number): number | undefined {
-    return this.leaderByTerm.get(term)?.event;
+    return this.leaderByTerm[term]?.event;
   }
 
   /** The first node that `voter` is known to have voted for in `term`. */
   voteOf(voter: NodeId, term: number): NodeId | undefined {
-    return this.votes.get(term)?.get(voter)?.node;
+    return this.votes[voter]?.[term]?.node;
   }
 
   /** The event in which that vote became known. */
   voteEvent(voter: NodeId, term: number): number | undefined {
-    return this.votes.get(term)?.get(voter)?.event;
+    return this.votes[voter]?.[term]?.event;
   }
 
   applied(index: number): Applied | undefined {
@@ -196,6 +199,21 @@ export class Ghosts implements Partial<Facts> {
     return this.effects.get(asked);
   }
 
+  /** All nodes that have ever started, in the order of their first starts. */
+  get nodes(): readonly NodeView[] {
+    return this.started;
+  }
+
+  /** Undefined if this node has never started. */
+  node(id: NodeId): NodeView | undefined {
+    return this.startedById[id];
+  }
+
+  /** The nodes that will never run again, because they were shut down for good or refused their disk. */
+  get gone(): ReadonlySet<NodeId> {
+    return this.goneNodes;
+  }
+
   get leaders(): readonly NodeView[] {
     return this.leadersNow;
   }
@@ -214,6 +232,11 @@ export class Ghosts implements Partial<Facts> {
 
   onRetired(node: NodeView): void {
     this.noteNotLeader(node);
+    this.goneNodes.add(node.id);
+  }
+
+  onRefusedToRun(id: NodeId): void {
+    this.goneNodes.add(id);
   }
 
   onRole(node: NodeView): void {
@@ -257,8 +280,10 @@ export class Ghosts implements Partial<Facts> {
 
   /** If a node starts the run with a snapshot, the entries that it replaces are regarded as committed. */
   onBoot(node: NodeView): void {
-    const { life, log, currentTerm, configuration } = node;
-    this.nodes.add(node);
+    const { id, life, log, currentTerm, configuration } = node;
+    if (this.node(id) === undefined) this.started.push(this.startedById[id] = node);
+    // The node may have refused its previous disk and got a new one.
+    if (this.goneNodes.size > 0) this.goneNodes.delete(id);
     const base = log.firstIndex - 1;
     if (life > 1 || base <= this.committedIndex) return;
     const [term, prefixHash] = [log.termAt(base), log.prefixHashAt(base)];
@@ -290,23 +315,19 @@ export class Ghosts implements Partial<Facts> {
     const first = Math.max(Math.min(previous, this.committedIndex), log.firstIndex - 1) + 1;
     for (let index = first; index <= last; index++) {
       const known = this.commits[index];
-      if (known === undefined) {
-        const prefixHash = log.prefixHashAt(index);
-        this.commits[index] = { term: log.termAt(index), prefixHash, leaderTerm: currentTerm, event: this.moment.event };
-        if (this.placed.size > 0) this.noteCommittedConfiguration(index, prefixHash);
-      } else if (known.leaderTerm > currentTerm) {
-        known.leaderTerm = currentTerm;
-      }
+      if (known === undefined) this.noteCommit(node, index);
+      else if (known.leaderTerm > currentTerm) known.leaderTerm = currentTerm;
     }
   }
 
+  private noteCommit({ log, currentTerm }: NodeView, index: number): void {
+    const prefixHash = log.prefixHashAt(index);
+    this.commits[index] = { term: log.termAt(index), prefixHash, leaderTerm: currentTerm, event: this.moment.event };
+    if (this.placed.size > 0) this.noteCommittedConfiguration(index, prefixHash);
+  }
+
   private noteVote(voter: NodeId, term: number, candidate: NodeId): void {
-    let votes = this.votes.get(term);
-    if (votes === undefined) {
-      votes = new Map();
-      this.votes.set(term, votes);
-    }
-    if (!votes.has(voter)) votes.set(voter, { node: candidate, event: this.moment.event });
+    (this.votes[voter] ??= [])[term] ??= { node: candidate, event: this.moment.event };
   }
 
   /**
@@ -314,7 +335,7 @@ export class Ghosts implements Partial<Facts> {
    * other node has received these entries.
    */
   private forgetLost({ currentTerm, log: { lastIndex } }: NodeView): void {
-    const isKnown = (index: number): boolean => [...this.nodes].some(({ log }) =>
+    const isKnown = (index: number): boolean => this.started.some(({ log }) =>
       index >= log.firstIndex && index <= log.lastIndex && log.termAt(index) === currentTerm);
     for (let index = lastIndex + 1; index < this.prefixes.length; index++) {
       if (!isKnown(index)) this.prefixes[index] = without(this.prefixes[index], currentTerm);
@@ -323,9 +344,7 @@ export class Ghosts implements Partial<Facts> {
 
   private noteLeader(node: NodeView): void {
     const { currentTerm } = node;
-    if (!this.leaderByTerm.has(currentTerm)) {
-      this.leaderByTerm.set(currentTerm, { node: node.id, event: this.moment.event });
-    }
+    this.leaderByTerm[currentTerm] ??= { node: node.id, event: this.moment.event };
     if (!this.leadersNow.includes(node)) this.leadersNow.push(node);
     this.highestLeaderTerm = Math.max(this.highestLeaderTerm, currentTerm);
   }
@@ -343,7 +362,11 @@ export class Ghosts implements Partial<Facts> {
   private commitConfiguration(configuration: ConfigurationView): void {
     const previous = this.committedOnes.at(-1);
     this.committedOnes.push(configuration);
-    if (previous !== undefined) this.facts.onConfigurationCommitted(configuration, previous);
+    if (previous !== undefined) this.tellCommitted(configuration, previous);
+  }
+
+  private hadInSnapshot(node: NodeId, index: number, prefixHash: number): boolean {
+    return (this.snapshotOf[node] ?? -1) >= index && this.commits[index]?.prefixHash === prefixHash;
   }
 
   private holderBits(index: number, prefixHash: number): number {

@@ -5,15 +5,12 @@
 import type { Facts } from './facts.ts';
 import type { Ghosts } from './ghosts.ts';
 
-/** Goals that one listener recognises. Some of these facts are frequent, so each goal does not get its own. */
-export interface GoalGroup<Name extends string = string> {
-  /** In kebab-case. */
-  readonly names: readonly Name[];
-  /** Creates the listener for one run. It calls `reached` each time that the situation `goal` occurs. */
-  readonly watch: (reached: (goal: Name) => void, ghosts: Ghosts) => Partial<Facts>;
+/** Related goals, which one listener recognises. Like a checker, it has one method for each fact that it needs. */
+export interface GoalGroup extends Partial<Facts> {
+  /** For the message that reports an error in this group. */
+  readonly name: string;
+  /** How often the run has reached each goal. The names are in kebab-case. */
+  readonly reached: { readonly [goal: string]: number };
 }
 
-/** Lets the compiler check the names that `watch` uses. */
-export function goalGroup<const Name extends string>(names: readonly Name[], watch: GoalGroup<Name>['watch']): GoalGroup {
-  return { names, watch };
-}
+export type GoalGroupClass = new (ghosts: Ghosts) => GoalGroup;

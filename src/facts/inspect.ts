@@ -39,8 +39,8 @@ import { TransfersSucceed } from './checkers/transfers-succeed.ts';
 import { Checks } from './checks.ts';
 import type { NodeContract, StatePart } from './contract.ts';
 import type { Facts } from './facts.ts';
-import { allGoals, goals } from './goals.ts';
-import { leadershipGauge } from './leadership-gauge.ts';
+import { goals } from './goals.ts';
+import { LeadershipGauge } from './leadership-gauge.ts';
 import type { Measure } from './measure.ts';
 import { observe } from './observe/observe.ts';
 import { membersOf } from './quorum.ts';
@@ -83,7 +83,7 @@ export function inspect(contract: NodeContract, timing: Timing, moment: Moment):
     }),
     violations: checks.violations,
     unknowns: checks.unknowns,
-    goals: () => allGoals(checks.reached),
+    goals: () => checks.reached(),
     measures: () => checks.measures(),
     listen: (owner, listener) => { checks.listen(owner, listener); },
   };
@@ -149,28 +149,30 @@ const CHECKERS: readonly CheckerEntry[] = [
   { create: (context) => new ChangesTakeEffect(context), needs: ['requests'] },
   { create: (context) => new StartsAfterACrash(context), needs: [] },
   { create: (context, { electionTimeoutMaxUs }) => new AnswersAfterHeal(context, UNANSWERED_TIMEOUTS * electionTimeoutMaxUs), needs: ['requests'] },
+  {
+    create: (context, { preVote, electionTimeoutMinUs, electionTimeoutMaxUs, leaderWithinUs }) => {
+      const spanUs = (preVote ? LONG_SPAN : LONGER_SPAN) * electionTimeoutMaxUs;
+      // No follower times out before this, even if its clock runs a fifth too fast.
+      const lateUs = Math.floor((electionTimeoutMinUs * 4) / 5);
+      return new LivenessUnderPartitions(context, spanUs, lateUs, preVote ? leaderWithinUs : undefined);
+    },
+    needs: [],
+  },
 ];
 
-/** Leaders that can't reach a majority must step down for this one. */
-const WITH_CHECK_QUORUM: CheckerEntry = {
-  create: (context, { preVote, electionTimeoutMinUs, electionTimeoutMaxUs, leaderWithinUs }) => {
-    const spanUs = (preVote ? LONG_SPAN : LONGER_SPAN) * electionTimeoutMaxUs;
-    // No follower times out before this, even if its clock runs a fifth too fast.
-    const lateUs = Math.floor((electionTimeoutMinUs * 4) / 5);
-    return new LivenessUnderPartitions(context, spanUs, lateUs, preVote ? leaderWithinUs : undefined);
-  },
-  needs: [],
-};
-
 function checksOf(contract: NodeContract, timing: Timing, moment: Moment): Checks {
-  const entries = timing.checkQuorum ? [...CHECKERS, WITH_CHECK_QUORUM] : CHECKERS;
-  const checkers = entries.filter(({ needs }) => missing(contract, needs).length === 0)
+  const absent = absentFrom(contract);
+  const checkers = CHECKERS.filter(({ needs }) => !needs.some((part) => absent.includes(part)))
     .map(({ create }) => (context: CheckContext): Checker => create(context, timing, contract));
-  return new Checks({ moment, checkers, goals, gauges: [leadershipGauge] });
+  const checks = new Checks({ moment, checkers, goals, gauges: [LeadershipGauge] });
+  // Leaders that can't reach a majority must step down for this checker. It is created anyway, so that all runs of a system
+  // have the same listeners (`tellers.ts`).
+  if (!timing.checkQuorum) checks.stop('liveness-under-partitions');
+  return checks;
 }
 
-function missing(contract: NodeContract, needs: readonly Part[]): readonly Part[] {
-  const absent: readonly Part[] = [
+function absentFrom(contract: NodeContract): readonly Part[] {
+  return [
     ...contract.omits ?? [],
     ...(contract.showsReadIndexes === true ? [] : ['readIndexes'] as const),
     ...(contract.logsConfigurations === false ? ['configurationEntries'] as const : []),
@@ -178,7 +180,6 @@ function missing(contract: NodeContract, needs: readonly Part[]): readonly Part[
     ...(contract.message === undefined ? ['messages'] as const : []),
     ...(contract.request === undefined || contract.result === undefined ? ['requests'] as const : []),
   ];
-  return needs.filter((part) => absent.includes(part));
 }
 
 export interface AvailableChecker {
@@ -194,8 +195,9 @@ export function checkersOf(contract: NodeContract): readonly AvailableChecker[] 
   const timing: Timing = { heartbeatUs: 1, electionTimeoutMinUs: 1, electionTimeoutMaxUs: 1, preVote: true, checkQuorum: true };
   const { ghosts } = new Checks({ moment, checkers: [], goals: [] });
   const ignore = (): void => {};
-  return [...CHECKERS, WITH_CHECK_QUORUM].map(({ create, needs }) => {
+  const absent = absentFrom(contract);
+  return CHECKERS.map(({ create, needs }) => {
     const { name, class: severity } = create({ moment, ghosts, report: ignore, giveUp: ignore }, timing, contract);
-    return { name, class: severity, missing: missing(contract, needs) };
+    return { name, class: severity, missing: needs.filter((part) => absent.includes(part)) };
   });
 }

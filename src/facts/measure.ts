@@ -15,10 +15,11 @@ export interface Measure {
 }
 
 /** Measures one run from its facts. */
-export interface Gauge {
-  readonly facts: Partial<Facts>;
+export interface Gauge extends Partial<Facts> {
+  /** For the message that reports an error in this gauge. */
+  readonly name: string;
   /** The current values. Every run has the same measures in the same order. */
-  readonly measures: () => readonly Measure[];
+  measures(): readonly Measure[];
 }
 
-export type MakeGauge = (moment: Moment, ghosts: Ghosts) => Gauge;
+export type GaugeClass = new (moment: Moment, ghosts: Ghosts) => Gauge;

@@ -1,67 +1,100 @@
 /**
- * Creates tellers. A teller is the function that tells one fact to its listeners, one after the other.
+ * Creates tellers. A teller has one method for each fact, which calls its listeners one after the other.
  *
- * V8 optimises a call only if it always reaches the same function. In a loop over listeners, a single call would reach
- * all listeners of all facts. So this file writes the loop out for each fact, with a call of its
- * own for each listener. Where generated code is forbidden, as in the page of a run, it uses the loop.
+ * V8 optimises a call only if it always reaches the same function. In a loop over listeners, a single call would reach all
+ * of them. So this file generates a class in which each listener has a call of its own. All runs with the same kinds of
+ * listeners share that class. Where generated code is forbidden, as in the page of a run, the methods are loops.
  */
-import type { Facts } from './facts.ts';
+import { Facts } from './facts.ts';
 
 /** Any function of a listener. The parameters are `never` because the facts have different ones. */
-export type Hear = (a: never, b: never, c: never, d: never, e: never) => void;
+type Hear = (a: never, b: never, c: never, d: never, e: never) => void;
 
 export type Listener = { readonly [fact in keyof Facts]?: Hear };
 
-/** Called if a listener has thrown. The later listeners still get the fact. */
-export type OnThrow = (listener: Listener, error: unknown) => void;
+/** Called if the listener at this place of the list has thrown. The later listeners still get the fact. */
+export type OnThrow = (place: number, error: unknown) => void;
 
-/** The teller skips `undefined`. Later changes of `listeners` do not affect it. */
-export type MakeTeller = (listeners: readonly (Listener | undefined)[], onThrow: OnThrow) => Hear;
-
-/** By fact. All runs share them. */
-const makers = new Map<string, { readonly places: number; readonly make: MakeTeller }>();
-/** Whether generated code was refused. */
-let isForbidden = false;
-
-export function tellerMakerOf(fact: keyof Facts, places: number): MakeTeller {
-  const known = makers.get(fact);
-  if (known !== undefined && known.places >= places) return known.make;
-  const make = isForbidden ? looping(fact) : generated(fact, places);
-  makers.set(fact, { places, make });
-  return make;
+export interface Teller extends Facts {
+  /** It gets each fact after the listeners. */
+  next: Facts | undefined;
+  /** Tells no more facts to the listener at this place of the list. */
+  drop(place: number): void;
 }
 
-function generated(fact: keyof Facts, places: number): MakeTeller {
-  const names = Array.from({ length: places }, (_, place) => `listener${place}`);
-  const calls = names.map((name) =>
-    `try { if (${name} !== undefined) ${name}.${fact}(a, b, c, d, e); } catch (error) { onThrow(${name}, error); }`);
-  // V8 would check at each use of a `const` that it has been initialised.
-  const source = `
-    ${names.map((name, place) => `var ${name} = listeners[${place}];`).join('\n')}
-    return function ${fact}(a, b, c, d, e) {
-      ${calls.join('\n')}
-    };`;
+type TellerClass = new (listeners: readonly Listener[], onThrow: OnThrow) => Teller;
+
+const UNHEARD = new Facts();
+const FACTS = Object.keys(UNHEARD).filter((name): name is keyof Facts => name in UNHEARD);
+
+/** The classes that were generated so far. Null if generated code is forbidden. */
+let classes: { readonly kinds: readonly unknown[]; readonly Generated: TellerClass }[] | null = [];
+
+export function tellerOf(listeners: readonly Listener[], onThrow: OnThrow): Teller {
+  if (classes === null) return loopingTeller(listeners, onThrow);
+  const kinds = listeners.map(kindOf);
+  const known = classes.find((each) => each.kinds.length === kinds.length && each.kinds.every((kind, i) => kind === kinds[i]));
+  if (known !== undefined) return new known.Generated(listeners, onThrow);
   try {
-    // eslint-disable-next-line no-restricted-globals, @typescript-eslint/no-implied-eval, @typescript-eslint/no-unsafe-type-assertion -- The source contains no text of a user or a case.
-    return new Function('listeners', 'onThrow', source) as MakeTeller;
+    // eslint-disable-next-line no-restricted-globals, @typescript-eslint/no-implied-eval, @typescript-eslint/no-unsafe-call, @typescript-eslint/no-unsafe-type-assertion -- The source contains no text of a user or a case.
+    classes.push({ kinds, Generated: new Function(sourceOf(listeners))() as TellerClass });
   } catch (error) {
     if (!(error instanceof EvalError)) throw error;
-    isForbidden = true;
-    return looping(fact);
+    classes = null;
   }
+  return tellerOf(listeners, onThrow);
 }
 
-export function looping(fact: keyof Facts): MakeTeller {
-  return (listeners, onThrow) => {
-    const remaining = listeners.filter((listener) => listener !== undefined);
-    return (a, b, c, d, e) => {
-      for (const listener of remaining) {
+/** Listeners of the same kind hear the same facts. The kind is their class, or for plain objects the names of these facts. */
+function kindOf(listener: Listener): unknown {
+  const { constructor } = listener;
+  return constructor === Object ? FACTS.filter((fact) => hears(listener, fact)).join() : constructor;
+}
+
+function hears(listener: Listener, fact: keyof Facts): boolean {
+  return typeof listener[fact] === 'function';
+}
+
+function sourceOf(listeners: readonly Listener[]): string {
+  const forEach = (write: (place: number, listener: Listener) => string): string =>
+    listeners.map((listener, place) => write(place, listener)).join('');
+  const call = (place: number, fact: string): string =>
+    `try { this.listener${place}?.${fact}(a, b, c, d, e); } catch (error) { this.onThrow(${place}, error); }\n`;
+  const methods = FACTS.map((fact) => `
+    ${fact}(a, b, c, d, e) {
+      ${forEach((place, listener) => (hears(listener, fact) ? call(place, fact) : ''))}
+      this.next?.${fact}(a, b, c, d, e);
+    }`);
+  return `return class Teller {
+    constructor(listeners, onThrow) {
+      this.next = undefined;
+      ${forEach((place) => `this.listener${place} = listeners[${place}];\n`)}
+      this.onThrow = onThrow;
+    }
+    drop(place) {
+      ${forEach((place) => `if (place === ${place}) this.listener${place} = undefined;\n`)}
+    }
+    ${methods.join('')}
+  };`;
+}
+
+export function loopingTeller(listeners: readonly Listener[], onThrow: OnThrow): Teller {
+  const remaining = new Map(listeners.entries());
+  const teller: Teller = Object.assign(new Facts(), { next: undefined, drop: (place: number) => { remaining.delete(place); } });
+  const methods: { [fact in keyof Facts]: Hear } = teller;
+  for (const fact of FACTS) {
+    const audience = [...remaining].filter(([, listener]) => hears(listener, fact)).map(([place]) => place);
+    methods[fact] = (a, b, c, d, e) => {
+      for (const place of audience) {
         try {
-          listener[fact]?.(a, b, c, d, e);
+          remaining.get(place)?.[fact]?.(a, b, c, d, e);
         } catch (error) {
-          onThrow(listener, error);
+          onThrow(place, error);
         }
       }
+      const next: Listener | undefined = teller.next;
+      next?.[fact]?.(a, b, c, d, e);
     };
-  };
+  }
+  return teller;
 }

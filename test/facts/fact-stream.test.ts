@@ -1,27 +1,29 @@
 import { expect, test } from 'vitest';
-import { FactStream, type Member } from '../../src/facts/fact-stream.ts';
-import { Facts } from '../../src/facts/facts.ts';
+import { FactStream, type NamedListener } from '../../src/facts/fact-stream.ts';
+import type { Facts } from '../../src/facts/facts.ts';
 
 class Counter {
+  readonly name: string;
   heals = 0;
+  constructor(name = 'counter') { this.name = name; }
   onHeal() { this.heals++; }
 }
 
-function streamOf(members: readonly Member[]) {
-  const facts = new Facts();
+function streamOf(listeners: readonly NamedListener[]) {
   const thrown: string[] = [];
-  const stream = new FactStream(facts, members, (owner, error) => thrown.push(`${owner}: ${String(error)}`));
-  return { facts, stream, thrown };
+  const stream = new FactStream(listeners, (name, error) => thrown.push(`${name}: ${String(error)}`));
+  return { facts: stream.facts, stream, thrown };
 }
 
 test('listeners can be plain objects or instances of classes, and get a fact in the order in which they were added', () => {
   const counter = new Counter();
-  const seen: number[] = [];
-  const look = { onHeal: () => seen.push(counter.heals) };
-  const { facts, stream } = streamOf([['before', look], ['counter', counter]]);
-  stream.add('after', look);
+  const seen: string[] = [];
+  const look = (name: string) => ({ name, onHeal: () => seen.push(`${name} ${counter.heals}`) });
+  const { facts, stream } = streamOf([look('before'), counter]);
+  stream.add('after', look('after'));
+  stream.add('last', look('last'));
   facts.onHeal();
-  expect(seen).toEqual([0, 1]);
+  expect(seen).toEqual(['before 0', 'after 1', 'last 1']);
 });
 
 test('an added listener keeps the functions that it had then', () => {
@@ -34,15 +36,15 @@ test('an added listener keeps the functions that it had then', () => {
   expect([heals, thrown]).toEqual([1, []]);
 });
 
-test.each([undefined, null])('a member that is %s is not called', (onHeal) => {
+test.each([undefined, null, false])('a member that is %s is not called', (onHeal) => {
   const { facts, stream, thrown } = streamOf([]);
   stream.add('empty', { onHeal } as unknown as Partial<Facts>);
   facts.onHeal();
   expect(thrown).toEqual([]);
 });
 
-test('an error is reported with the owner of the listener that threw it, even if two owners have added the same one', () => {
-  const { facts, stream, thrown } = streamOf([['counter', new Counter()]]);
+test('an error is reported with the name of the listener that threw it, even if it was added under two names', () => {
+  const { facts, stream, thrown } = streamOf([new Counter()]);
   const broken = { onHeal() { throw new Error('broken'); } };
   stream.add('one', broken);
   stream.add('other', broken);
@@ -50,10 +52,12 @@ test('an error is reported with the owner of the listener that threw it, even if
   expect(thrown).toEqual(['one: Error: broken', 'other: Error: broken']);
 });
 
-test('all listeners of a removed owner still get the current fact, but no later one', () => {
-  const [one, other, kept] = [new Counter(), new Counter(), new Counter()];
-  const { facts, stream } = streamOf([['remover', { onHeal: () => stream.remove('two') }], ['two', one], ['two', other], ['kept', kept]]);
+test('all listeners with a removed name get no later fact', () => {
+  const [removed, kept] = [new Counter('removed'), new Counter('kept')];
+  const { facts, stream } = streamOf([removed, kept]);
+  stream.add('removed', { onHeal: () => removed.onHeal() });
   facts.onHeal();
+  stream.remove('removed');
   facts.onHeal();
-  expect([one.heals, other.heals, kept.heals]).toEqual([1, 1, 2]);
+  expect([removed.heals, kept.heals]).toEqual([2, 2]);
 });

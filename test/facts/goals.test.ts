@@ -12,7 +12,7 @@ function count(goal: string, tell: (history: History) => void): number {
 
 test('goals have different names, and start at zero', () => {
   const history = new History([], goals);
-  const names = goals.flatMap((group) => group.names);
+  const names = goals.flatMap((Group) => Object.keys(new Group(history.checks.ghosts).reached));
   expect(Object.entries(history.reached())).toEqual(names.map((name) => [name, 0]));
 });
 

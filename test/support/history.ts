@@ -7,8 +7,7 @@ import { present } from '../../src/base/assert.ts';
 import { hashText, hashWords } from '../../src/base/digest.ts';
 import type { CheckContext, Checker, Violation } from '../../src/facts/checker.ts';
 import { Checks } from '../../src/facts/checks.ts';
-import type { GoalGroup } from '../../src/facts/goal-group.ts';
-import { allGoals } from '../../src/facts/goals.ts';
+import type { GoalGroupClass } from '../../src/facts/goal-group.ts';
 import type {
   Asked, ConfigurationView, JournalView, LogView, NodeView, Role, SnapshotView,
 } from '../../src/facts/views.ts';
@@ -94,7 +93,7 @@ export class History {
   readonly cause = 0;
   private hasBegun = false;
 
-  constructor(checkers: readonly (CheckerType | Create)[], goals: readonly GoalGroup[] = []) {
+  constructor(checkers: readonly (CheckerType | Create)[], goals: readonly GoalGroupClass[] = []) {
     this.checks = new Checks({ moment: this, checkers: checkers.map(creatorOf), goals });
     this.violations = this.checks.violations;
   }
@@ -267,7 +266,7 @@ export class History {
   }
 
   reached(): { readonly [goal: string]: number } {
-    return allGoals(this.checks.reached);
+    return this.checks.reached();
   }
 }
 

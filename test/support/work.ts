@@ -4,6 +4,7 @@ import { Digest } from '../../src/base/digest.ts';
 import { EventQueue } from '../../src/base/event-queue.ts';
 import { Stream } from '../../src/base/random.ts';
 import { FactStream } from '../../src/facts/fact-stream.ts';
+import { Facts } from '../../src/facts/facts.ts';
 import type { Observer } from '../../src/kernel/observer.ts';
 import type { Effect } from '../../src/protocol.ts';
 import type { Case } from '../../src/run/case-type.ts';
@@ -15,7 +16,6 @@ const counts = {
 };
 type Work = typeof counts;
 type Call = (...values: readonly unknown[]) => unknown;
-type Audience = { readonly fact: string; readonly listeners: readonly (object | undefined)[] };
 
 const observer: Observer = {
   stepped: (_node, _event, effects) => {
@@ -54,27 +54,29 @@ function lengthWithThen(effects: readonly Effect[]): number {
 }
 
 /** Replaces a method by what `wrap` makes of it. Returns a function that restores it. */
-function replaced(prototype: object, method: string, wrap: (original: Call) => Call): () => void {
-  const original = Reflect.get(prototype, method) as Call;
-  Reflect.set(prototype, method, wrap(original));
-  return () => { Reflect.set(prototype, method, original); };
+function replaced(owner: object, method: string, wrap: (original: Call) => Call): () => void {
+  const original = Reflect.get(owner, method) as Call;
+  Reflect.set(owner, method, wrap(original));
+  return () => { Reflect.set(owner, method, original); };
 }
 
-function counting(name: keyof Work, amount = 1): (original: Call) => Call {
+function counting(name: keyof Work): (original: Call) => Call {
   return (original) => function counted(this: unknown, ...values) {
-    counts[name] += amount;
+    counts[name]++;
     return original.call(this, ...values);
   };
 }
 
 /** Counts each fact that has listeners, and each call of a listener. */
 function countingFacts(connect: Call): Call {
-  return function connectCounted(this: unknown, audience) {
-    const { fact, listeners } = audience as Audience;
-    connect.call(this, audience);
-    const facts = Reflect.get(this as object, 'facts') as Record<string, Call>;
-    const tell = facts[fact];
-    const calls = listeners.filter((listener) => listener !== undefined).length;
-    if (tell !== undefined) facts[fact] = counting('facts')(counting('listener calls', calls)(tell));
+  return function connectCounted(this: unknown, given) {
+    const listeners = given as readonly object[];
+    const teller = connect.call(this, listeners) as object;
+    for (const fact of Object.keys(new Facts())) {
+      const audience = listeners.filter((listener) => fact in listener);
+      for (const listener of audience) replaced(listener, fact, counting('listener calls'));
+      if (audience.length > 0) replaced(teller, fact, counting('facts'));
+    }
+    return teller;
   };
 }

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { present } from '../../../src/base/assert.ts';
 import { hashWords } from '../../../src/base/digest.ts';
 import { Checks } from '../../../src/facts/checks.ts';
-import { crashGoals } from '../../../src/facts/goals/crash-goals.ts';
-import { electionGoals } from '../../../src/facts/goals/election-goals.ts';
-import { replicationGoals } from '../../../src/facts/goals/replication-goals.ts';
+import { CrashGoals } from '../../../src/facts/goals/crash-goals.ts';
+import { ElectionGoals } from '../../../src/facts/goals/election-goals.ts';
+import { ReplicationGoals } from '../../../src/facts/goals/replication-goals.ts';
 import { observe } from '../../../src/facts/observe/observe.ts';
 import type { NodeView } from '../../../src/facts/views.ts';
 import type { Observer } from '../../../src/kernel/observer.ts';
@@ -19,13 +19,14 @@ import type { Raft, RaftState } from '../../../src/systems/raft/node/state.ts';
 import { raftContract } from '../../../src/systems/raft/raft-contract.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import type { Inspection } from '../../../src/systems/system.ts';
+import { History } from '../../support/history.ts';
 import { runRaft } from '../../support/run-raft.ts';
 import { expectSame } from '../../support/same.ts';
 
 const SEEDS = Array.from({ length: 40 }, (_, i) => i + 1);
 
 test('correct Raft violates nothing under faults, no checker gives up, and the paper\'s goals are reached', () => {
-  const expected = [electionGoals, replicationGoals, crashGoals].flatMap(({ names }) => names);
+  const expected = Object.keys(new History([], [ElectionGoals, ReplicationGoals, CrashGoals]).reached());
   const reached = new Map<string, number>();
   for (const seed of SEEDS) {
     const { inspection } = runRaft(seed);
