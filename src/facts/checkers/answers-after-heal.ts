@@ -3,10 +3,10 @@
  * without looking into any node. A run that did not complete its plan is not judged.
  */
 import { PROBE } from '../../kernel/clients.ts';
-import type { Micros, NodeId } from '../../protocol.ts';
+import type { Micros } from '../../protocol.ts';
 import { type CheckContext, type Checker, known } from '../checker.ts';
 import type { Asked, NodeView } from '../views.ts';
-import { Survivors } from './survivors.ts';
+import { canServe } from './survivors.ts';
 
 /** `limitUs`: how long a client must have waited at least. */
 export class AnswersAfterHeal implements Checker {
@@ -14,7 +14,6 @@ export class AnswersAfterHeal implements Checker {
   readonly class = 'client';
   private readonly context: CheckContext;
   private readonly limitUs: Micros;
-  private readonly survivors = new Survivors();
   /** The requests without an answer, the oldest first. */
   private readonly waiting = new Map<Asked, { readonly event: number; readonly sentUs: Micros }>();
   private isHealed = false;
@@ -22,18 +21,6 @@ export class AnswersAfterHeal implements Checker {
   constructor(context: CheckContext, limitUs: Micros) {
     this.context = context;
     this.limitUs = limitUs;
-  }
-
-  onBoot(node: NodeView): void {
-    this.survivors.booted(node);
-  }
-
-  onRetired({ id }: NodeView): void {
-    this.survivors.gone.add(id);
-  }
-
-  onRefusedToRun(id: NodeId): void {
-    this.survivors.gone.add(id);
   }
 
   onHeal(): void {
@@ -60,7 +47,7 @@ export class AnswersAfterHeal implements Checker {
   onEnd(_nodes: readonly NodeView[], calm: boolean): void {
     const { moment, ghosts, report } = this.context;
     const [first] = this.waiting;
-    if (!calm || first === undefined || !this.survivors.canServe(ghosts)) return;
+    if (!calm || first === undefined || !canServe(ghosts)) return;
     const [{ client, kind, way }, { event, sentUs }] = first;
     if (moment.nowUs - sentUs < this.limitUs) return;
     report({

@@ -21,8 +21,22 @@ export class CommitIsJustified implements Checker {
   }
 
   onCommit(node: NodeView, _previous: number, asLeader: boolean): void {
+    if (asLeader && node.commitIndex <= node.log.lastIndex) this.judgeCommit(node);
+  }
+
+  /**
+   * A leader that appends a configuration assumes that the previous one is committed. This checks that a
+   * quorum of the previous configuration has had it on disk.
+   */
+  onConfigurationEntry(
+    node: NodeView, _entry: ConfigurationView, _prefixHash: number, previous: ConfigurationView,
+  ): void {
+    if (node.role !== 'leader' || previous.index < node.log.firstIndex || previous.index > node.commitIndex) return;
+    this.judge(node, previous, previous.index, 'configuration', 'assumed that the configuration was committed at index');
+  }
+
+  private judgeCommit(node: NodeView): void {
     const { id, commitIndex, currentTerm, log } = node;
-    if (!asLeader || commitIndex > log.lastIndex) return;
     const term = log.termAt(commitIndex);
     if (term !== currentTerm) {
       this.context.report({
@@ -40,24 +54,13 @@ export class CommitIsJustified implements Checker {
     this.judge(node, node.configuration, commitIndex, 'commit', 'advanced its commit index to');
   }
 
-  /**
-   * A leader that appends a configuration assumes that the previous one is committed. This checks that a
-   * quorum of the previous configuration has had it on disk.
-   */
-  onConfigurationEntry(
-    node: NodeView, _entry: ConfigurationView, _prefixHash: number, previous: ConfigurationView,
-  ): void {
-    if (node.role !== 'leader' || previous.index < node.log.firstIndex || previous.index > node.commitIndex) return;
-    this.judge(node, previous, previous.index, 'configuration', 'assumed that the configuration was committed at index');
-  }
-
   private judge(
     node: NodeView, configuration: ConfigurationView, index: number, kind: string, did: string,
   ): void {
-    const { id, currentTerm } = node;
-    const lacking = this.lackingVoters(node, configuration, index);
-    if (lacking === null) return;
-    const { voters, held } = lacking;
+    const { id, currentTerm, log } = node;
+    const voters = this.lackingVoters(node, configuration, index);
+    if (voters === null) return;
+    const held = this.context.ghosts.countHeld(voters, index, log.prefixHashAt(index));
     this.context.report({
       checker: this,
       clause: configuration.oldVoters === null ? 'not-on-a-quorum' : 'not-on-both-quorums',
@@ -71,13 +74,11 @@ export class CommitIsJustified implements Checker {
   /** Returns a set of voters in which no majority has ever had the log up to `index`, or null if there is none. */
   private lackingVoters(
     { log }: NodeView, configuration: ConfigurationView, index: number,
-  ): { readonly voters: readonly NodeId[]; readonly held: number } | null {
+  ): readonly NodeId[] | null {
     const prefixHash = log.prefixHashAt(index);
-    for (const voters of [configuration.voters, configuration.oldVoters]) {
-      if (voters === null) continue;
-      const held = this.context.ghosts.countHeld(voters, index, prefixHash);
-      if (held * 2 <= voters.length) return { voters, held };
-    }
-    return null;
+    const { ghosts } = this.context;
+    const { voters, oldVoters } = configuration;
+    if (ghosts.countHeld(voters, index, prefixHash) * 2 <= voters.length) return voters;
+    return oldVoters !== null && ghosts.countHeld(oldVoters, index, prefixHash) * 2 <= oldVoters.length ? oldVoters : null;
   }
 }

@@ -41,17 +41,19 @@ export class CommittedIsForEver implements Checker {
     const last = Math.min(commitIndex, log.lastIndex);
     for (let index = Math.max(previous + 1, log.firstIndex - 1); index <= last; index++) {
       const committed = this.context.ghosts.committed(index);
-      if (committed === undefined || committed.prefixHash === log.prefixHashAt(index)) continue;
-      this.context.report({
-        checker: this,
-        clause: 'committed-twice',
-        kinds: ['commit'],
-        message: `Node ${id} committed an entry of term ${log.termAt(index)} at index ${index}, but a different log, with an entry of term ${committed.term} at that index, had been committed before.`,
-        source: 'Raft Fig. 3, State Machine Safety',
-        node: id,
-        involves: known(committed.event),
-      });
-      return;
+      if (committed !== undefined && committed.prefixHash !== log.prefixHashAt(index)) this.tellDiffering(node, index, committed);
     }
+  }
+
+  private tellDiffering({ id, log }: NodeView, index: number, before: { readonly term: number; readonly event: number }): void {
+    this.context.report({
+      checker: this,
+      clause: 'committed-twice',
+      kinds: ['commit'],
+      message: `Node ${id} committed an entry of term ${log.termAt(index)} at index ${index}, but a different log, with an entry of term ${before.term} at that index, had been committed before.`,
+      source: 'Raft Fig. 3, State Machine Safety',
+      node: id,
+      involves: known(before.event),
+    });
   }
 }

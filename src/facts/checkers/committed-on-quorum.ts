@@ -10,17 +10,14 @@
  */
 import type { NodeId } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
-import type { JournalView, NodeView } from '../views.ts';
+import type { NodeView } from '../views.ts';
 
 export class CommittedOnQuorum implements Checker {
   readonly name = 'committed-on-quorum';
   readonly class = 'outcome';
   private readonly context: CheckContext;
-  /** All nodes that have started. */
-  private readonly nodes = new Set<NodeView>();
-  /** Their journals, by the ID of the node. */
-  private readonly journals: (JournalView | undefined)[] = [];
-  private readonly refused = new Set<NodeId>();
+  /** By node: whether it has refused to start with its disk. */
+  private readonly isRefused: (boolean | undefined)[] = [];
   /** What last passed the check. Until a disk loses something, lower indexes need no check. */
   private sound: { readonly configuration: NodeView['configuration']; readonly index: number } | null = null;
 
@@ -29,20 +26,18 @@ export class CommittedOnQuorum implements Checker {
   }
 
   onBoot(node: NodeView): void {
-    this.nodes.add(node);
-    this.journals[node.id] = node.journal;
-    this.refused.delete(node.id);
+    this.isRefused[node.id] = false;
     this.sound = null;
     this.judge(node, 'boot');
   }
 
   onRefusedToRun(id: NodeId): void {
-    this.refused.add(id);
+    this.isRefused[id] = true;
     this.sound = null;
   }
 
   onCommit(node: NodeView): void {
-    this.judge(node, 'commit');
+    if (!this.isKnownSound(node)) this.judge(node, 'commit');
   }
 
   onConfiguration(node: NodeView): void {
@@ -51,7 +46,14 @@ export class CommittedOnQuorum implements Checker {
 
   onDurableCut(_id: NodeId, fromIndex: number): void {
     this.sound = null;
-    for (const node of this.nodes) if (node.commitIndex >= fromIndex) this.judge(node, 'cut');
+    for (const node of this.context.ghosts.nodes) if (node.commitIndex >= fromIndex) this.judge(node, 'cut');
+  }
+
+  /** A follower usually commits what its leader has committed before, with the same configuration. */
+  private isKnownSound({ commitIndex, configuration }: NodeView): boolean {
+    const { sound } = this;
+    return sound !== null && commitIndex <= sound.index && isSame(configuration, sound.configuration)
+      && configuration.index >= (this.context.ghosts.configuration?.index ?? 0);
   }
 
   private judge({ id, commitIndex, configuration: own }: NodeView, kind: string): void {
@@ -81,13 +83,13 @@ export class CommittedOnQuorum implements Checker {
 
   private countLacking(voters: readonly NodeId[], index: number): number {
     let count = 0;
-    for (const voter of voters) if (this.lacks(voter, index) && !this.refused.has(voter)) count++;
+    for (const voter of voters) if (this.lacks(voter, index) && this.isRefused[voter] !== true) count++;
     return count;
   }
 
   private lacks(voter: NodeId, index: number): boolean {
     const { ghosts } = this.context;
-    const journal = this.journals[voter];
+    const journal = ghosts.node(voter)?.journal;
     if (journal === undefined) return false;
     // A pending record removes the entry, so the journal no longer shows it, but the disk still has it. The
     // voter counts as having the entry if it has ever had the committed one on disk.

@@ -32,17 +32,24 @@ export class IndexOrder implements Checker {
   }
 
   onStep(node: NodeView): void {
-    const { id, currentTerm, commitIndex, lastApplied } = node;
-    const { firstIndex, lastIndex } = node.log;
+    const { currentTerm, commitIndex, lastApplied, log } = node;
     const snapshot = node.snapshot?.index ?? 0;
-    const seen = this.before[id];
+    const seen = this.before[node.id];
     if (seen !== undefined) {
-      this.compare(id, seen, currentTerm, commitIndex, lastApplied, snapshot);
+      if (currentTerm < seen.term || commitIndex < seen.commit || snapshot < seen.snapshot || lastApplied < seen.applied) {
+        this.tellFall(node, snapshot, seen);
+      }
       seen.term = currentTerm;
       seen.commit = commitIndex;
       seen.applied = lastApplied;
       seen.snapshot = snapshot;
     }
+    if (log.firstIndex - 1 > snapshot || snapshot > lastApplied || lastApplied > commitIndex || commitIndex > log.lastIndex) {
+      this.tellDisorder(node, snapshot);
+    }
+  }
+
+  private tellDisorder({ id, commitIndex, lastApplied, log: { firstIndex, lastIndex } }: NodeView, snapshot: number): void {
     if (firstIndex - 1 > snapshot) {
       this.tell(id, 'compacted-beyond-snapshot', `has a log that starts at index ${firstIndex}, but its snapshot ends at index ${snapshot}`);
     }
@@ -57,9 +64,7 @@ export class IndexOrder implements Checker {
     }
   }
 
-  private compare(
-    id: NodeId, seen: Seen, term: number, commit: number, applied: number, snapshot: number,
-  ): void {
+  private tellFall({ id, currentTerm: term, commitIndex: commit, lastApplied: applied }: NodeView, snapshot: number, seen: Seen): void {
     if (term < seen.term) this.tell(id, 'term-fell', `went back from term ${seen.term} to ${term}`);
     if (commit < seen.commit) this.tell(id, 'commit-fell', `lowered its commit index from ${seen.commit} to ${commit}`);
     if (snapshot < seen.snapshot) {

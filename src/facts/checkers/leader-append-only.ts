@@ -27,7 +27,10 @@ export class LeaderAppendOnly implements Checker {
   }
 
   onAppend(node: NodeView, index: number, term: number): void {
-    if (node.role !== 'leader' || term === node.currentTerm) return;
+    if (term !== node.currentTerm && node.role === 'leader') this.tellForeignTerm(node, index, term);
+  }
+
+  private tellForeignTerm(node: NodeView, index: number, term: number): void {
     this.context.report({
       checker: this,
       clause: 'foreign-term-appended',

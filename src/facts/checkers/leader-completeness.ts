@@ -23,7 +23,10 @@ export class LeaderCompleteness implements Checker {
   }
 
   onCommit(node: NodeView): void {
-    if (node.role !== 'leader') return;
+    if (node.role === 'leader' && node.currentTerm < this.context.ghosts.highestTermLed) this.judgeLaterLeaders(node);
+  }
+
+  private judgeLaterLeaders(node: NodeView): void {
     const { ghosts } = this.context;
     const index = Math.min(node.commitIndex, ghosts.committedIndex);
     for (const leader of ghosts.leaders) {

@@ -25,16 +25,11 @@ export class LeadershipTransfer implements Checker {
   readonly name = 'leadership-transfer';
   readonly class = 'outcome';
   private readonly context: CheckContext;
-  private readonly nodes = new Map<NodeId, NodeView>();
   /** The transfers in progress, by leader. */
   private readonly underWay = new Map<NodeId, Handover>();
 
   constructor(context: CheckContext) {
     this.context = context;
-  }
-
-  onBoot(node: NodeView): void {
-    this.nodes.set(node.id, node);
   }
 
   onCrash({ id }: NodeView): void {
@@ -50,6 +45,7 @@ export class LeadershipTransfer implements Checker {
   }
 
   onRole(node: NodeView, { fromTerm }: RoleChange): void {
+    if (this.underWay.size === 0) return;
     const handover = this.underWay.get(node.id);
     this.underWay.delete(node.id);
     if (handover?.term === fromTerm) this.judge(node, handover);
@@ -58,7 +54,7 @@ export class LeadershipTransfer implements Checker {
   /** Checks a transfer after the leader, `node`, has stepped down. */
   private judge({ id, currentTerm }: NodeView, { target, term, lastIndex }: Handover): void {
     const { ghosts, report } = this.context;
-    const heir = this.nodes.get(target);
+    const heir = ghosts.node(target);
     if (heir?.up !== true || heir.role !== 'candidate' || heir.currentTerm !== currentTerm) return;
     // Entries that a later leader has committed do not count, because this leader may not know of them.
     const index = Math.min(ghosts.committedBelow(term + 1), lastIndex);

@@ -8,12 +8,12 @@
  * Nodes that are not members do not matter. The time limit is chosen so that a correct cluster practically
  * never exceeds it. A run that did not complete its plan is not judged.
  */
-import type { Micros, NodeId } from '../../protocol.ts';
+import type { Micros } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
 import type { Ghosts } from '../ghosts.ts';
 import { isMember } from '../quorum.ts';
 import type { NodeView } from '../views.ts';
-import { isLost, Survivors } from './survivors.ts';
+import { canServe, isLost } from './survivors.ts';
 
 interface Lack {
   readonly clause: string;
@@ -28,7 +28,6 @@ export class LivenessAfterHeal implements Checker {
   readonly class = 'outcome';
   private readonly context: CheckContext;
   private readonly stableUs: Micros;
-  private readonly survivors = new Survivors();
   private lastChangeUs = 0;
   private healedAt = 0;
   private readSucceeded = false;
@@ -42,20 +41,11 @@ export class LivenessAfterHeal implements Checker {
   }
 
   onBoot(node: NodeView): void {
-    this.survivors.booted(node);
     this.changed(node);
   }
 
   onCrash(node: NodeView): void {
     this.changed(node);
-  }
-
-  onRetired({ id }: NodeView): void {
-    this.survivors.gone.add(id);
-  }
-
-  onRefusedToRun(id: NodeId): void {
-    this.survivors.gone.add(id);
   }
 
   onTerm(node: NodeView): void {
@@ -96,7 +86,7 @@ export class LivenessAfterHeal implements Checker {
     const lack = this.missing() ?? UNFINISHED;
     // Only removed nodes are shut down, but an operator may have added such a node again. Then the
     // remaining nodes may be unable to elect a leader.
-    if (!this.survivors.canServe(this.context.ghosts)) return;
+    if (!canServe(this.context.ghosts)) return;
     const message = `The cluster did not recover in time after all faults had ended: ${lack.what}.`;
     this.context.report({
       checker: this, clause: lack.clause, kinds: ['end'], message, source: 'Raft §5.4.3, §9.3', awaitedSince: this.healedAt,
@@ -110,12 +100,12 @@ export class LivenessAfterHeal implements Checker {
 
   private missing(): Lack | undefined {
     const { moment, ghosts } = this.context;
-    if (isLost(ghosts.configuration, this.survivors.gone)) return undefined;
-    const leader = moment.nowUs - this.lastChangeUs < this.stableUs ? undefined : soleLeader(this.survivors.nodes, ghosts);
+    if (isLost(ghosts)) return undefined;
+    const leader = moment.nowUs - this.lastChangeUs < this.stableUs ? undefined : soleLeader(ghosts);
     if (leader === undefined) return { clause: 'no-stable-leader', what: `no leader was stable for ${this.stableUs / 1000} ms` };
     if (!this.readSucceeded) return { clause: 'read-failed', what: 'a new read did not succeed' };
     if (!this.writeSucceeded) return { clause: 'write-failed', what: 'a new write did not succeed' };
-    const unfinished = unfinishedBy(leader, this.survivors.nodes.values(), this.survivors.gone);
+    const unfinished = unfinishedBy(leader, ghosts);
     if (unfinished !== undefined) return unfinished;
     if (leader.commitIndex >= this.acknowledged) return undefined;
     return { clause: 'nodes-differ', what: `the nodes did not commit index ${this.acknowledged}, which had been acknowledged to a client` };
@@ -123,9 +113,9 @@ export class LivenessAfterHeal implements Checker {
 }
 
 /** The leader of the highest term of all running members, if it is the only one in that term. */
-function soleLeader(nodes: ReadonlyMap<NodeId, NodeView>, ghosts: Ghosts): NodeView | undefined {
+function soleLeader(ghosts: Ghosts): NodeView | undefined {
   let highestTerm = 0;
-  for (const node of nodes.values()) {
+  for (const node of ghosts.nodes) {
     if (node.up && isMemberNow(node, ghosts)) highestTerm = Math.max(highestTerm, node.currentTerm);
   }
   const leaders = ghosts.leaders.filter((node) => node.currentTerm === highestTerm && isMemberNow(node, ghosts));
@@ -137,9 +127,7 @@ function isMemberNow({ id }: NodeView, { configuration }: Ghosts): boolean {
 }
 
 /** What the leader has not completed yet. */
-function unfinishedBy(
-  leader: NodeView, nodes: Iterable<NodeView>, gone: ReadonlySet<NodeId>,
-): Lack | undefined {
+function unfinishedBy(leader: NodeView, { nodes, gone }: Ghosts): Lack | undefined {
   const { configuration } = leader;
   if (configuration.oldVoters !== null) {
     return { clause: 'still-joint', what: `the configuration at index ${configuration.index} was still joint` };

@@ -41,8 +41,8 @@ export class LivenessUnderPartitions implements Checker {
   private readonly spanUs: Micros;
   private readonly lateUs: Micros;
   private readonly returnsWithinUs: Micros;
-  private readonly nodes = new Map<NodeId, NodeView>();
   private readonly cut = new Set<number>();
+  private hasCut = false;
   /** Counts the spans. */
   private span = 0;
   /** By node: the last span in which it received a message. A script can hold back all messages. */
@@ -68,6 +68,7 @@ export class LivenessUnderPartitions implements Checker {
     this.beginNow();
     if (open) this.cut.delete(link(from, to));
     else this.cut.add(link(from, to));
+    this.hasCut = this.cut.size > 0;
   }
 
   onTrouble(forUs: Micros): void {
@@ -78,8 +79,7 @@ export class LivenessUnderPartitions implements Checker {
     this.beginNow();
   }
 
-  onBoot(node: NodeView): void {
-    this.nodes.set(node.id, node);
+  onBoot(): void {
     this.beginNow();
   }
 
@@ -104,16 +104,9 @@ export class LivenessUnderPartitions implements Checker {
   }
 
   onReceived(from: NodeId, to: NodeId): void {
-    const { moment } = this.context;
     const lead = this.leads[from];
-    if (lead !== undefined) {
-      // The followers of a new leader have waited for its messages only since its election.
-      if (this.cut.size > 0 && moment.nowUs - (lead.arrivedUs[to] ?? lead.sinceUs) > this.lateUs) this.beginNow();
-      lead.arrivedUs[to] = moment.nowUs;
-    }
-    if (this.cut.size === 0) return;
-    this.heardIn[to] = this.span;
-    this.look();
+    if (this.hasCut) this.receiveUnderCut(to, lead);
+    if (lead !== undefined) lead.arrivedUs[to] = this.context.moment.nowUs;
   }
 
   onRole(node: NodeView, { from }: RoleChange): void {
@@ -133,6 +126,13 @@ export class LivenessUnderPartitions implements Checker {
     this.look();
   }
 
+  private receiveUnderCut(to: NodeId, lead: Lead | undefined): void {
+    // The followers of a new leader have waited for its messages only since its election.
+    if (lead !== undefined && this.context.moment.nowUs - (lead.arrivedUs[to] ?? lead.sinceUs) > this.lateUs) this.beginNow();
+    this.heardIn[to] = this.span;
+    this.look();
+  }
+
   /** Ends the current span because of trouble that lasts for `forUs`. The next span begins after it. */
   private begin(forUs: Micros): void {
     const { moment } = this.context;
@@ -148,7 +148,7 @@ export class LivenessUnderPartitions implements Checker {
   }
 
   private hasRival({ id, currentTerm }: NodeView): boolean {
-    return [...this.nodes.values()].some((other) =>
+    return this.context.ghosts.nodes.some((other) =>
       other.id !== id && other.up && other.role === 'candidate' && other.currentTerm === currentTerm);
   }
 
@@ -204,11 +204,11 @@ export class LivenessUnderPartitions implements Checker {
     const { ghosts } = this.context;
     const { configuration } = ghosts;
     if (configuration === undefined || configuration.oldVoters !== null || this.cut.size === 0) return undefined;
-    for (const node of this.nodes.values()) {
+    for (const node of ghosts.nodes) {
       if (node.up && node.configuration.index !== configuration.index) return undefined;
     }
     const able = configuration.voters.filter((voter) =>
-      this.nodes.get(voter)?.up === true && this.heardIn[voter] === this.span);
+      ghosts.node(voter)?.up === true && this.heardIn[voter] === this.span);
     return majorityAmong(able, configuration.voters.length, this.cut);
   }
 }

@@ -16,8 +16,11 @@ export class LogMatching implements Checker {
   }
 
   onAppend(node: NodeView, index: number, term: number, prefixHash: number): void {
+    if (this.context.ghosts.prefixHash(index, term) !== prefixHash) this.tell(node, index, term);
+  }
+
+  private tell(node: NodeView, index: number, term: number): void {
     const { ghosts, report } = this.context;
-    if (ghosts.prefixHash(index, term) === prefixHash) return;
     report({
       checker: this,
       clause: 'prefixes-differ',

@@ -18,12 +18,7 @@ export class MonotonicLogTerms implements Checker {
 
   onAppend(node: NodeView, index: number, term: number): void {
     const before = node.log.termAt(index - 1);
-    if (term >= before && term <= node.currentTerm) return;
-    const message = term < before
-      ? `Node ${node.id} appended an entry of term ${term} at index ${index}, after one of term ${before}.`
-      : `Node ${node.id} has an entry of term ${term} at index ${index}, but is itself still in term ${node.currentTerm}.`;
-    const clause = term < before ? 'term-fell' : 'term-not-reached';
-    this.context.report({ checker: this, clause, kinds: ['append'], message, source: SOURCE, node: node.id });
+    if (term < before || term > node.currentTerm) this.tellAppended(node, index, term, before);
   }
 
   onBoot({ id, currentTerm, log }: NodeView): void {
@@ -31,5 +26,13 @@ export class MonotonicLogTerms implements Checker {
     if (last <= currentTerm) return;
     const message = `Node ${id} started in term ${currentTerm}, but its log ends with an entry of term ${last}.`;
     this.context.report({ checker: this, clause: 'term-not-reached', kinds: ['boot'], message, source: SOURCE, node: id });
+  }
+
+  private tellAppended(node: NodeView, index: number, term: number, before: number): void {
+    const message = term < before
+      ? `Node ${node.id} appended an entry of term ${term} at index ${index}, after one of term ${before}.`
+      : `Node ${node.id} has an entry of term ${term} at index ${index}, but is itself still in term ${node.currentTerm}.`;
+    const clause = term < before ? 'term-fell' : 'term-not-reached';
+    this.context.report({ checker: this, clause, kinds: ['append'], message, source: SOURCE, node: node.id });
   }
 }

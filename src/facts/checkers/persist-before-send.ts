@@ -52,23 +52,14 @@ export class PersistBeforeSend implements Checker {
   }
 
   onAckMade(node: NodeView, term: number, matchIndex: number, journal: JournalView): void {
-    if (matchIndex > 0 && journal.term < term) {
-      this.tell(node, 'term-not-written', 'acknowledge', `Node ${node.id} acknowledged index ${matchIndex
-      } in term ${term}, but its journal ends in term ${journal.term}.`);
-      return;
-    }
+    const { log } = journal;
+    if (matchIndex > 0 && journal.term < term) this.tellAck(node, 'term-not-written', term, matchIndex, journal);
     // In the leader's term, the node never removes entries that it has acknowledged. If the node is in another term already,
     // its logs may have changed since.
-    if (node.currentTerm !== term) return;
-    if (matchIndex > journal.log.lastIndex) {
-      this.tell(node, 'entry-not-written', 'acknowledge', `Node ${node.id} acknowledged index ${matchIndex
-      } in term ${term}, but the log in its journal ends at index ${journal.log.lastIndex}.`);
-      return;
-    }
-    if (!isShown(node.log, matchIndex) || !isShown(journal.log, matchIndex)) return;
-    if (journal.log.prefixHashAt(matchIndex) === node.log.prefixHashAt(matchIndex)) return;
-    this.tell(node, 'other-entry-written', 'acknowledge', `Node ${node.id} acknowledged index ${matchIndex
-    } in term ${term}, but its journal differs from its log in memory up to that index.`);
+    else if (node.currentTerm !== term) return;
+    else if (matchIndex > log.lastIndex) this.tellAck(node, 'entry-not-written', term, matchIndex, journal);
+    else if (isShown(node.log, matchIndex) && isShown(log, matchIndex)
+      && log.prefixHashAt(matchIndex) !== node.log.prefixHashAt(matchIndex)) this.tellAck(node, 'other-entry-written', term, matchIndex, journal);
   }
 
   onAckLeft(node: NodeView, term: number, matchIndex: number, journal: JournalView, madeAt: number): void {
@@ -78,9 +69,12 @@ export class PersistBeforeSend implements Checker {
     // The same holds if the reply was created after the write.
     if (madeAt === journal.length && node.currentTerm !== term) return;
     const position = journal.positionOf(matchIndex);
-    if (position > madeAt || position <= journal.durableLength) return;
-    this.tell(node, 'entry-not-durable', 'acknowledge', `Node ${node.id} acknowledged index ${matchIndex} in term ${term
-    } before that entry was on disk (it is record ${position} of its journal, of which ${journal.durableLength} were durable).`);
+    if (position <= madeAt && position > journal.durableLength) this.tellAck(node, 'entry-not-durable', term, matchIndex, journal);
+  }
+
+  private tellAck(node: NodeView, clause: AckClause, term: number, matchIndex: number, journal: JournalView): void {
+    const wrong = WRONG_ACKS[clause](journal, matchIndex);
+    this.tell(node, clause, 'acknowledge', `Node ${node.id} acknowledged index ${matchIndex} in term ${term}${wrong}.`);
   }
 
   private tell(node: NodeView, clause: string, kind: string, message: string): void {
@@ -89,6 +83,17 @@ export class PersistBeforeSend implements Checker {
     });
   }
 }
+
+type AckClause = 'term-not-written' | 'entry-not-written' | 'other-entry-written' | 'entry-not-durable';
+
+/** The end of the message for each clause. */
+const WRONG_ACKS: { readonly [clause in AckClause]: (journal: JournalView, matchIndex: number) => string } = {
+  'term-not-written': ({ term }) => `, but its journal ends in term ${term}`,
+  'entry-not-written': ({ log }) => `, but the log in its journal ends at index ${log.lastIndex}`,
+  'other-entry-written': () => ', but its journal differs from its log in memory up to that index',
+  'entry-not-durable': (journal, matchIndex) => ` before that entry was on disk (it is record ${
+    journal.positionOf(matchIndex)} of its journal, of which ${journal.durableLength} were durable)`,
+};
 
 function isShown({ firstIndex, lastIndex }: LogView, index: number): boolean {
   return index >= firstIndex - 1 && index <= lastIndex;

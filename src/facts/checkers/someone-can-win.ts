@@ -8,18 +8,17 @@
  * report that. The result is valid as long as the logs stay the same, which means while there is no leader
  * that can commit.
  */
-import type { NodeId } from '../../protocol.ts';
+import type { Ghosts } from '../ghosts.ts';
 import { isQuorum } from '../quorum.ts';
 import type { NodeView } from '../views.ts';
 
-/** `gone` are the nodes that never come back. All others are assumed to run and to be connected. */
-export function someoneCanWin(
-  nodes: ReadonlyMap<NodeId, NodeView>, gone: ReadonlySet<NodeId>,
-): boolean {
-  for (const node of nodes.values()) {
+/** All nodes that are not gone for good are assumed to run and to be connected. */
+export function someoneCanWin(ghosts: Ghosts): boolean {
+  const { nodes, gone } = ghosts;
+  for (const node of nodes) {
     if (gone.has(node.id)) continue;
     const { voters, oldVoters } = node.configuration;
-    const able = [...voters, ...oldVoters ?? []].filter((voter) => !gone.has(voter) && !isAhead(nodes.get(voter), node));
+    const able = [...voters, ...oldVoters ?? []].filter((voter) => !gone.has(voter) && !isAhead(ghosts.node(voter), node));
     if (isQuorum(node.configuration, able)) return true;
   }
   return false;

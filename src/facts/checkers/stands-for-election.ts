@@ -17,12 +17,10 @@ export class StandsForElection implements Checker {
   readonly class = 'outcome';
   private readonly context: CheckContext;
   private readonly limitUs: Micros;
-  /** By node. */
-  private readonly nodes: (NodeView | undefined)[] = [];
   /** When each node last had a reason to restart its election timer. Undefined while it leads, and before its first start. */
   private readonly activeUs: (Micros | undefined)[] = [];
-  /** Nodes that ask for pre-votes. They repeat this until they get an answer, and no other fact tells it. */
-  private readonly asking = new Set<NodeId>();
+  /** By node: whether it asks for pre-votes. It repeats this until it gets an answer, and no other fact tells it. */
+  private readonly isAsking: (boolean | undefined)[] = [];
   /** The last event in which a node did something about an election. */
   private lastEvent = 0;
 
@@ -32,8 +30,7 @@ export class StandsForElection implements Checker {
   }
 
   onBoot(node: NodeView): void {
-    this.nodes[node.id] = node;
-    this.asking.delete(node.id);
+    this.isAsking[node.id] = false;
     this.activeUs[node.id] = this.context.moment.nowUs;
   }
 
@@ -78,8 +75,7 @@ export class StandsForElection implements Checker {
 
   onPreVotes(node: NodeView, votes: readonly NodeId[] | null): void {
     this.acts(node);
-    if (votes === null) this.asking.delete(node.id);
-    else this.asking.add(node.id);
+    this.isAsking[node.id] = votes !== null;
   }
 
   onHeal(): void {
@@ -122,10 +118,10 @@ export class StandsForElection implements Checker {
   }
 
   private waitsTooLong(id: NodeId): boolean {
-    const { moment } = this.context;
-    const node = this.nodes[id];
+    const { moment, ghosts } = this.context;
+    const node = ghosts.node(id);
     if (node === undefined || !node.up || node.isWaiting || node.role === 'leader') return false;
-    if (this.asking.has(id) || !isVoter(node.configuration, id)) return false;
+    if (this.isAsking[id] === true || !isVoter(node.configuration, id)) return false;
     const sinceUs = Math.max(this.activeUs[id] ?? Infinity, moment.freeSinceUs ?? 0);
     return moment.nowUs - sinceUs > this.limitUs;
   }

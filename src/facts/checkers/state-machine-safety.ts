@@ -28,25 +28,11 @@ export class StateMachineSafety implements Checker {
   }
 
   onApply(node: NodeView, index: number, commandHash: number, stateHash: number): void {
-    const waiting = this.early.size === 0 ? undefined : this.early.get(index);
-    if (waiting !== undefined) {
-      this.early.delete(index);
-      this.judgeState(waiting.node, waiting.snapshot, 'takeSnapshot');
-    }
+    if (this.early.size > 0) this.judgeEarly(index);
     const first = this.context.ghosts.applied(index);
-    if (first === undefined || (first.commandHash === commandHash && first.stateHash === stateHash)) return;
-    const [clause, what] = first.commandHash === commandHash
-      ? ['states-differ', 'the same entry that had been applied there before, but reached a different state']
-      : ['entries-differ', 'a different entry than the one that had been applied there before'];
-    this.context.report({
-      checker: this,
-      clause,
-      kinds: ['apply'],
-      message: `Node ${node.id} applied at index ${index} ${what}.`,
-      source: 'Raft Fig. 3, State Machine Safety',
-      node: node.id,
-      involves: known(first.event),
-    });
+    if (first !== undefined && (first.commandHash !== commandHash || first.stateHash !== stateHash)) {
+      this.tellApplied(node, index, first.commandHash === commandHash, first.event);
+    }
   }
 
   onBoot(node: NodeView): void {
@@ -61,20 +47,42 @@ export class StateMachineSafety implements Checker {
     this.judge(node, snapshot, 'installSnapshot', 'installed');
   }
 
+  private tellApplied(node: NodeView, index: number, isSameEntry: boolean, firstEvent: number): void {
+    const [clause, what] = isSameEntry
+      ? ['states-differ', 'the same entry that had been applied there before, but reached a different state']
+      : ['entries-differ', 'a different entry than the one that had been applied there before'];
+    this.context.report({
+      checker: this,
+      clause,
+      kinds: ['apply'],
+      message: `Node ${node.id} applied at index ${index} ${what}.`,
+      source: 'Raft Fig. 3, State Machine Safety',
+      node: node.id,
+      involves: known(firstEvent),
+    });
+  }
+
+  private judgeEarly(index: number): void {
+    const waiting = this.early.get(index);
+    if (waiting === undefined) return;
+    this.early.delete(index);
+    this.judgeState(waiting.node, waiting.snapshot, 'takeSnapshot');
+  }
+
   private judge(node: NodeView, snapshot: SnapshotView, kind: string, did: string): void {
     const { ghosts } = this.context;
     const { index, term } = snapshot;
-    const start = `Node ${node.id} ${did} a snapshot up to index ${index}`;
+    const start = (): string => `Node ${node.id} ${did} a snapshot up to index ${index}`;
     const committed = ghosts.committed(index);
     if (committed === undefined) {
-      this.tell(node, 'snapshot-of-uncommitted', kind, `${start}, but that index was never committed.`);
+      this.tell(node, 'snapshot-of-uncommitted', kind, `${start()}, but that index was never committed.`);
     } else if (committed.term !== term) {
       this.tell(node, 'snapshot-of-another-log', kind,
-        `${start} whose last entry is of term ${term}, but the committed entry at that index is of term ${committed.term}.`,
+        `${start()} whose last entry is of term ${term}, but the committed entry at that index is of term ${committed.term}.`,
         committed.event);
     } else if (!isSamePlaced(snapshot.configuration, ghosts.configurationAt(index))) {
       this.tell(node, 'snapshot-configuration-differs', kind,
-        `${start}, but its configuration is not the newest one that was committed up to there.`);
+        `${start()}, but its configuration is not the newest one that was committed up to there.`);
     } else if (ghosts.applied(index) === undefined) {
       this.early.set(index, { node, snapshot });
     } else {

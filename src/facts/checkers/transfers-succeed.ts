@@ -29,7 +29,6 @@ export class TransfersSucceed implements Checker {
   readonly class = 'outcome';
   private readonly context: CheckContext;
   private readonly electionUs: Micros;
-  private readonly nodes = new Map<NodeId, NodeView>();
   /** By leader. Null: the leader is transferring its leadership, but need not succeed. */
   private readonly underWay = new Map<NodeId, Transfer | null>();
   /** The last request for a transfer that had to succeed, and that its leader answered in the same step. */
@@ -40,10 +39,6 @@ export class TransfersSucceed implements Checker {
   constructor(context: CheckContext, electionUs: Micros) {
     this.context = context;
     this.electionUs = electionUs;
-  }
-
-  onBoot(node: NodeView): void {
-    this.nodes.set(node.id, node);
   }
 
   onHeal(): void {
@@ -57,7 +52,7 @@ export class TransfersSucceed implements Checker {
 
   onAsked(node: NodeView, asked: Asked, answered: boolean): void {
     if (!this.isHealed || !answered || asked.wanted?.type !== 'leader') return;
-    const isPossible = !this.underWay.has(node.id) && mustAccept(node, this.nodes.get(asked.wanted.node));
+    const isPossible = !this.underWay.has(node.id) && mustAccept(node, this.context.ghosts.node(asked.wanted.node));
     this.answeredAtOnce = isPossible ? asked : null;
   }
 
@@ -69,7 +64,7 @@ export class TransfersSucceed implements Checker {
   onTransfer(leader: NodeView, target: NodeId | null): void {
     const { id, currentTerm, role } = leader;
     if (target !== null) {
-      const mustSucceed = this.isHealed && hasWholeLog(this.nodes.get(target), leader);
+      const mustSucceed = this.isHealed && hasWholeLog(this.context.ghosts.node(target), leader);
       this.underWay.set(id, mustSucceed ? { target, term: currentTerm, event: this.context.moment.event } : null);
       return;
     }
@@ -95,7 +90,7 @@ export class TransfersSucceed implements Checker {
   private electionOf(candidate: NodeView): Election | null {
     const { id, currentTerm, configuration } = candidate;
     const transfer = [...this.underWay.values()].find((each) => each?.target === id && each.term === currentTerm - 1);
-    const others = [...this.nodes.values()].filter((node) => node !== candidate && node.up);
+    const others = this.context.ghosts.nodes.filter((node) => node !== candidate && node.up);
     if (transfer === undefined || transfer === null || others.some((node) => node.currentTerm >= currentTerm)) return null;
     const willing = others.filter((node) => hasWholeLog(node, candidate)).map((node) => node.id);
     if (!isQuorum(configuration, [id, ...willing])) return null;
