@@ -23,6 +23,7 @@ export class Checks {
   readonly ghosts: Ghosts;
   /** Tell the facts of the run to these functions. */
   readonly facts: Facts;
+  readonly goals: readonly GoalGroup[];
   /** In the order of events. */
   readonly violations: Violation[] = [];
   readonly unknowns: Unknown[] = [];
@@ -32,7 +33,6 @@ export class Checks {
   private checkers: readonly Checker[];
   /** The checkers that have `settled` or `mayProbe`, and so can delay the end of a run. */
   private waiting: readonly Checker[];
-  private readonly goals: readonly GoalGroup[];
   private readonly gauges: readonly Gauge[];
   private readonly stream: FactStream;
 
@@ -53,13 +53,6 @@ export class Checks {
       this.giveUp(owner, error instanceof Error ? error.message : String(error));
     });
     this.facts = this.stream.facts;
-  }
-
-  /** How often this run has reached each goal. */
-  reached(): { readonly [goal: string]: number } {
-    const counts = {};
-    for (const { reached } of this.goals) Object.assign(counts, reached);
-    return counts;
   }
 
   /** Tells all later facts to `listener` too. */

@@ -39,7 +39,7 @@ import { TransfersSucceed } from './checkers/transfers-succeed.ts';
 import { Checks } from './checks.ts';
 import type { NodeContract, StatePart } from './contract.ts';
 import type { Facts } from './facts.ts';
-import { goals } from './goals.ts';
+import { allGoals, goals } from './goals.ts';
 import { LeadershipGauge } from './leadership-gauge.ts';
 import type { Measure } from './measure.ts';
 import { observe } from './observe/observe.ts';
@@ -83,7 +83,7 @@ export function inspect(contract: NodeContract, timing: Timing, moment: Moment):
     }),
     violations: checks.violations,
     unknowns: checks.unknowns,
-    goals: () => checks.reached(),
+    goals: () => allGoals(checks.goals),
     measures: () => checks.measures(),
     listen: (owner, listener) => { checks.listen(owner, listener); },
   };

@@ -8,6 +8,7 @@ import { hashText, hashWords } from '../../src/base/digest.ts';
 import type { CheckContext, Checker, Violation } from '../../src/facts/checker.ts';
 import { Checks } from '../../src/facts/checks.ts';
 import type { GoalGroupClass } from '../../src/facts/goal-group.ts';
+import { allGoals } from '../../src/facts/goals.ts';
 import type {
   Asked, ConfigurationView, JournalView, LogView, NodeView, Role, SnapshotView,
 } from '../../src/facts/views.ts';
@@ -266,7 +267,7 @@ export class History {
   }
 
   reached(): { readonly [goal: string]: number } {
-    return this.checks.reached();
+    return allGoals(this.checks.goals);
   }
 }
 

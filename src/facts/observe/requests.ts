@@ -7,6 +7,7 @@ import type { RequestId } from '../../protocol.ts';
 import { BySession } from '../by-session.ts';
 import type { NodeContract, RequestView } from '../contract.ts';
 import type { Asked } from '../views.ts';
+import { SentCommands } from './sent-commands.ts';
 
 /** One attempt, and the command that it sent. */
 export interface Attempt {
@@ -23,10 +24,8 @@ export class Requests {
   private readonly attempts: (Attempt | undefined)[] = [];
   /** The operations under way, by client and number. */
   private readonly open: (Attempt | undefined)[][] = [];
-  /** By the command's object, which most systems put into their logs as it is. Null: none of a client, or several. */
-  private readonly byObject = new Map<unknown, Asked | null>();
-  /** The same by value, for systems that copy commands. Made when it is first needed. */
-  private byValue: Map<string, Asked | null> | null = null;
+  /** Without the commands of sessions, which are found by their sequence numbers. */
+  private readonly sent = new SentCommands();
   private readonly bySession = new BySession<Asked>();
   private count = 0;
 
@@ -38,11 +37,7 @@ export class Requests {
   invoke(client: number, number: number, command: unknown): Asked {
     const asked = this.askedBy(client, number, command);
     (this.open[client] ??= [])[number] = { asked, command };
-    // Commands of a session are found by their sequence number.
-    if (command !== null && asked.session === 0) {
-      note(this.byObject, command, asked);
-      if (this.byValue !== null) note(this.byValue, canonicalJson(command), asked);
-    }
+    if (command !== null && asked.session === 0) this.sent.add(command, asked);
     return asked;
   }
 
@@ -69,7 +64,7 @@ export class Requests {
     if (known !== undefined) return known.asked;
     const asked = this.askedBy(null, 0, command);
     this.attempts[request] = { asked, command };
-    if (command !== null && !this.byObject.has(command)) this.byObject.set(command, null);
+    if (command !== null && this.sent.byObject(command) === undefined) this.sent.add(command, null);
     return asked;
   }
 
@@ -81,13 +76,12 @@ export class Requests {
   /** The request that a log entry contains, or another one with the same place in its session; null if it is not known. */
   inEntry(command: unknown): Asked | null {
     if (command === null) return null;
-    const known = this.byObject.get(command);
+    const known = this.sent.byObject(command);
     if (known !== undefined && known !== null) return known;
     const view = this.describe(command);
     if (view.session > 0) return this.inSession(view, null, 0);
     if (known === null || view.kind !== 'operation') return null;
-    this.byValue ??= valuesOf(this.byObject);
-    return this.byValue.get(canonicalJson(command)) ?? null;
+    return this.sent.byValue(command) ?? null;
   }
 
   /** Whether the command in a log entry is the one that was requested. */
@@ -124,17 +118,4 @@ export class Requests {
 function createAsked(id: number, client: number | null, number: number, view: RequestView): Asked {
   const { kind, way, session, sequence, atLeast, call, wanted = null } = view;
   return { id, client, number, kind, way, session, sequence, atLeast, call, wanted };
-}
-
-function note<Key>(asked: Map<Key, Asked | null>, command: Key, by: Asked): void {
-  asked.set(command, asked.has(command) ? null : by);
-}
-
-function valuesOf(byObject: ReadonlyMap<unknown, Asked | null>): Map<string, Asked | null> {
-  const byValue = new Map<string, Asked | null>();
-  for (const [command, asked] of byObject) {
-    const text = canonicalJson(command);
-    byValue.set(text, byValue.has(text) ? null : asked);
-  }
-  return byValue;
 }

@@ -26,7 +26,7 @@ import { expectSame } from '../../support/same.ts';
 const SEEDS = Array.from({ length: 40 }, (_, i) => i + 1);
 
 test('correct Raft violates nothing under faults, no checker gives up, and the paper\'s goals are reached', () => {
-  const expected = Object.keys(new History([], [ElectionGoals, ReplicationGoals, CrashGoals]).reached());
+  const expected = new History([], [ElectionGoals, ReplicationGoals, CrashGoals]).checks.goals.flatMap(({ reached }) => Object.keys(reached));
   const reached = new Map<string, number>();
   for (const seed of SEEDS) {
     const { inspection } = runRaft(seed);
