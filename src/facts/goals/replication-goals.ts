@@ -5,7 +5,7 @@ import type { NodeId } from '../../protocol.ts';
 import type { Ghosts } from '../ghosts.ts';
 import type { GoalGroup } from '../goal-group.ts';
 import { isQuorum } from '../quorum.ts';
-import type { NodeView } from '../views.ts';
+import type { LogView, NodeView } from '../views.ts';
 
 /** A follower lags if it is at least this many entries behind. */
 const LONG_WAY = 8;
@@ -39,17 +39,12 @@ export class ReplicationGoals implements GoalGroup {
   onProgress(
     { id, log, currentTerm }: NodeView, follower: NodeId, _previous: number, matchIndex: number, nextIndex: number,
   ): void {
-    const { firstIndex, lastIndex } = log;
-    // A new leader does not know the follower's log yet, and its `nextIndex` is lower than necessary.
-    if (matchIndex === 0 && nextIndex >= firstIndex && nextIndex <= lastIndex
-      && this.ghosts.isHolder(follower, nextIndex, log.prefixHashAt(nextIndex))) {
-      this.reached['next-index-below-what-a-follower-has']++;
-    }
-    if (lastIndex - matchIndex >= LONG_WAY) {
-      this.lagging[follower] = { leader: id, term: currentTerm };
-    } else if (lastIndex === matchIndex) {
-      const lag = this.lagging[follower];
-      if (lag?.leader !== id || lag.term !== currentTerm) return;
+    if (matchIndex === 0 && this.hasEntry(follower, log, nextIndex)) this.reached['next-index-below-what-a-follower-has']++;
+    const lag = this.lagging[follower];
+    const isLagging = lag !== undefined && lag.leader === id && lag.term === currentTerm;
+    if (log.lastIndex - matchIndex >= LONG_WAY) {
+      if (!isLagging) this.lagging[follower] = { leader: id, term: currentTerm };
+    } else if (isLagging && log.lastIndex === matchIndex) {
       this.lagging[follower] = undefined;
       this.reached['lagging-follower-caught-up']++;
     }
@@ -57,6 +52,11 @@ export class ReplicationGoals implements GoalGroup {
 
   onDuplicated(): void {
     this.reached['message-duplicated']++;
+  }
+
+  /** A new leader does not know the follower's log yet, so its `nextIndex` may be lower than necessary. */
+  private hasEntry(follower: NodeId, log: LogView, index: number): boolean {
+    return index >= log.firstIndex && index <= log.lastIndex && this.ghosts.isHolder(follower, index, log.prefixHashAt(index));
   }
 
   private leaderCommits({ id, commitIndex, log, currentTerm }: NodeView, previous: number): void {

@@ -71,7 +71,7 @@ export class JournalMirror implements JournalView {
   /** Up to this index, the log is durable. */
   get durableIndex(): number {
     const { log, durableLength } = this;
-    if (this.positionOf(log.base) > durableLength) return this.durableBefore;
+    if (this.positionOf(log.firstIndex - 1) > durableLength) return this.durableBefore;
     let index = log.lastIndex;
     while (this.positionOf(index) > durableLength) index--;
     return index;
@@ -201,7 +201,7 @@ export class JournalMirror implements JournalView {
 
   private hardState({ term, votedFor }: Pick<CheckpointView, 'term' | 'votedFor'>, position: number): void {
     const last = this.votes.at(-1);
-    if (last?.term !== term || last.votedFor !== votedFor) this.votes.push({ term, votedFor, position });
+    if (last?.term !== term || (last.votedFor ?? -1) !== (votedFor ?? -1)) this.votes.push({ term, votedFor, position });
     this.term = term;
   }
 
@@ -212,7 +212,7 @@ export class JournalMirror implements JournalView {
     if (index <= log.lastIndex) this.truncateFrom(index, position);
     log.append(entry);
     this.positions.push(position);
-    this.note('entry', position, index);
+    if (!this.isReadingBack) this.addPending({ type: 'entry', position, index, term: entry.term, prefixHash: log.lastHash, next: null });
   }
 
   private truncateFrom(index: number, position: number): void {
@@ -237,7 +237,8 @@ export class JournalMirror implements JournalView {
       log.reset(index, term, prefixHash);
       this.positions = [position];
     }
-    this.note('snapshot', position, index);
+    if (this.isReadingBack) return;
+    this.addPending({ type: 'snapshot', position, index, term, prefixHash: log.prefixHashAt(index), next: null });
   }
 
   /** Replaces all earlier records. Entries that the journal had before keep their earlier positions. */
@@ -258,13 +259,6 @@ export class JournalMirror implements JournalView {
     for (let i = kept; i < record.entries.length; i++) {
       this.append({ type: 'append', index: base + i + 1, entry: at(record.entries, i) }, position);
     }
-  }
-
-  private note(type: Written['type'], position: number, index: number): void {
-    const { log } = this;
-    if (this.isReadingBack) return;
-    const prefixHash = log.prefixHashAt(index);
-    this.addPending({ type, position, index, term: log.termAt(index), prefixHash, next: null });
   }
 
   private noteCut(index: number, position: number): void {

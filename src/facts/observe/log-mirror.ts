@@ -55,16 +55,18 @@ export class LogMirror {
       index++;
     }
     this.takeNewest();
-    this.compare(log, firstIndex, 'onLost');
+    this.truncate(log, firstIndex, 'onLost');
+    this.extend(log);
   }
 
   /** Returns whether the step has changed the log. */
   step(log: NodeLog, snapshot: SnapshotView | null): boolean {
-    const { lowestChange = log.baseIndex + 1, baseIndex } = log;
-    const isMoved = baseIndex !== this.log.base;
+    const { baseIndex, lowestChange = baseIndex + 1, lastIndex } = log;
+    const isMoved = baseIndex + 1 !== this.log.firstIndex;
     if (isMoved) this.moveBase(log, snapshot, 'onTruncate');
-    if (lowestChange > log.lastIndex && lowestChange > this.log.lastIndex) return isMoved;
-    return this.compare(log, lowestChange, 'onTruncate') || isMoved;
+    const isTruncated = lowestChange <= this.log.lastIndex && this.truncate(log, lowestChange, 'onTruncate');
+    const isLonger = lowestChange <= lastIndex && this.extend(log);
+    return isMoved || isTruncated || isLonger;
   }
 
   /** The log starts after another entry: one of its own, or the last one of a snapshot that replaced it. */
@@ -104,47 +106,48 @@ export class LogMirror {
     this.entries = entries;
   }
 
-  /** Tells how the log differs at `from` and later. Returns whether it does. */
-  private compare(log: NodeLog, from: number, dropped: Dropped): boolean {
+  /** Removes the entries from `from` on that `log` no longer has. Returns whether there are any. */
+  private truncate(log: NodeLog, from: number, dropped: Dropped): boolean {
     const { entries, facts, node } = this;
     const { firstIndex, lastIndex: previousLast } = this.log;
-    const { lastIndex } = log;
     let index = Math.max(from, firstIndex);
-    const common = Math.min(previousLast, lastIndex);
+    const common = Math.min(previousLast, log.lastIndex);
     while (index <= common && isSameEntry(entries[index - firstIndex], log.entryAt(index))) index++;
-    const isChanged = index <= previousLast || index <= lastIndex;
-    if (index <= previousLast) {
-      facts[dropped](node, index, previousLast);
-      entries.length = index - firstIndex;
-      this.log.truncateFrom(index);
-      while (this.configuration.index >= index && this.configurations.length > 1) {
-        this.configurations.pop();
-        this.takeNewest();
-      }
+    if (index > previousLast) return false;
+    facts[dropped](node, index, previousLast);
+    entries.length = index - firstIndex;
+    this.log.truncateFrom(index);
+    while (this.configuration.index >= index && this.configurations.length > 1) {
+      this.configurations.pop();
+      this.takeNewest();
     }
-    for (; index <= lastIndex; index++) this.append(index, log.entryAt(index));
-    return isChanged;
+    return true;
+  }
+
+  /** Appends the entries that `log` has in addition. Returns whether there are any. */
+  private extend(log: NodeLog): boolean {
+    const { facts, node } = this;
+    const first = this.log.lastIndex + 1;
+    for (let index = first; index <= log.lastIndex; index++) {
+      const entry = log.entryAt(index);
+      this.entries.push(entry);
+      this.log.append(entry);
+      if (isConfiguration(entry.command)) this.appendConfiguration(placed(entry.command, index), entry.term);
+      else facts.onAppend(node, index, entry.term, this.log.lastHash);
+    }
+    return first <= log.lastIndex;
+  }
+
+  private appendConfiguration(configuration: ConfigurationView, term: number): void {
+    const { facts, node, configuration: previous, log: { lastHash } } = this;
+    this.configurations.push(configuration);
+    this.takeNewest();
+    facts.onAppend(node, configuration.index, term, lastHash);
+    facts.onConfigurationEntry(node, configuration, lastHash, previous);
   }
 
   private takeNewest(): void {
     this.configuration = at(this.configurations, this.configurations.length - 1);
-  }
-
-  private append(index: number, entry: LogEntry): void {
-    const { log, facts, node } = this;
-    this.entries.push(entry);
-    log.append(entry);
-    const prefixHash = log.prefixHashAt(index);
-    const { command } = entry;
-    if (!isConfiguration(command)) {
-      facts.onAppend(node, index, entry.term, prefixHash);
-      return;
-    }
-    const previous = this.configuration;
-    this.configurations.push(placed(command, index));
-    this.takeNewest();
-    facts.onAppend(node, index, entry.term, prefixHash);
-    facts.onConfigurationEntry(node, this.configuration, prefixHash, previous);
   }
 }
 

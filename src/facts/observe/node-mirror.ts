@@ -143,12 +143,12 @@ export class NodeMirror implements NodeView {
    * followers. V8 compares two numbers faster than values that may be null, so -1 stands for no node.
    */
   private isUnusual(state: NodeState): boolean {
-    const { votesGranted } = state;
     return state.currentTerm !== this.currentTerm || state.role !== this.role
       || (state.leader ?? -1) !== (this.leader ?? -1) || (state.votedFor ?? -1) !== (this.votedFor ?? -1)
-      || (state.snapshot ?? null) !== this.taken || state.adopted !== this.adopted || state.log.baseIndex !== this.log.base
-      || (votesGranted !== undefined && votesGranted.length !== this.votes) || this.preVotes !== 0
-      || (state.reception ?? state.preVotesGranted ?? state.transfer ?? this.reception ?? this.target) !== null
+      || (state.snapshot ?? null) !== this.taken || state.adopted !== this.adopted
+      || state.log.baseIndex + 1 !== this.log.firstIndex
+      || (state.votesGranted?.length ?? 0) !== this.votes || (state.preVotesGranted?.length ?? 0) !== this.preVotes
+      || (state.reception ?? state.transfer ?? this.reception ?? this.target) !== null
       || this.isWaiting !== (state.isWaiting ?? false);
   }
 

@@ -1,11 +1,10 @@
 /**
- * A log as checkers read it: the terms of its entries, and the chained hashes of its prefixes. The part up to `base` has been
- * compacted.
+ * A log as checkers read it: the terms of its entries, and the chained hashes of its prefixes. The entries before `firstIndex`
+ * have been compacted.
  */
-import { assert } from '../../base/assert.ts';
+import { AssertionError } from '../../base/assert.ts';
 import { canonicalJson } from '../../base/canonical-json.ts';
 import { hashText, hashWords } from '../../base/digest.ts';
-import { int } from '../../base/ints.ts';
 import type { LogEntry } from '../contract.ts';
 import type { LogView } from '../views.ts';
 
@@ -20,40 +19,32 @@ interface TermSpan {
 }
 
 export class PrefixLog implements LogView {
-  base: number;
-  lastIndex: number;
-  /** The hash of each prefix, by its last index, from `base` on. */
-  private hashes: number[];
+  firstIndex = 1;
+  lastIndex = 0;
+  /** The hash of the whole log. */
+  lastHash = 0;
+  /** The hash of each prefix, by its last index, from `firstIndex - 1` on. */
+  private hashes = [0];
   /** The span of the last entry. It links to the earlier spans, which stay after a compaction. */
-  private newest: TermSpan;
-
-  constructor(base = 0, term = 0, prefixHash = 0) {
-    this.base = base;
-    this.lastIndex = base;
-    this.hashes = [prefixHash];
-    this.newest = { term, fromIndex: base, earlier: null };
-  }
-
-  get firstIndex(): number {
-    return this.base + 1;
-  }
+  private newest: TermSpan = { term: 0, fromIndex: 0, earlier: null };
 
   termAt(index: number): number {
-    return this.spanAt(index).term;
+    const { newest } = this;
+    return index >= this.firstIndex && index >= newest.fromIndex && index <= this.lastIndex ? newest.term : this.spanAt(index).term;
   }
 
   prefixHashAt(index: number): number {
-    return int(this.hashes, index - this.base);
+    return this.hashes[index - this.firstIndex + 1] ?? noEntry(index);
   }
 
   /** Whether it has an entry of `term` at `index`, or was compacted up to that entry. */
   has(index: number, term: number): boolean {
-    return index >= this.base && index <= this.lastIndex && this.termAt(index) === term;
+    return index >= this.firstIndex - 1 && index <= this.lastIndex && this.termAt(index) === term;
   }
 
   append(entry: LogEntry): void {
     const { term } = entry;
-    this.hashes.push(hashWords(this.prefixHashAt(this.lastIndex), hashOf(entry)));
+    this.hashes.push(this.lastHash = hashWords(this.lastHash, hashOf(entry)));
     this.lastIndex++;
     if (term !== this.newest.term) this.newest = { term, fromIndex: this.lastIndex, earlier: this.newest };
   }
@@ -61,30 +52,36 @@ export class PrefixLog implements LogView {
   truncateFrom(index: number): void {
     if (index > this.lastIndex) return;
     this.newest = this.spanAt(index - 1);
-    this.hashes.length = index - this.base;
+    this.lastHash = this.prefixHashAt(index - 1);
+    this.hashes.length = index - this.firstIndex + 1;
     this.lastIndex = index - 1;
   }
 
   /** Removes the entries up to `index`, which the log must have. */
   compactTo(index: number): void {
-    this.hashes = this.hashes.slice(index - this.base);
-    this.base = index;
+    this.hashes = this.hashes.slice(index - this.firstIndex + 1);
+    this.firstIndex = index + 1;
   }
 
   /** Removes all entries. The log continues after `index`. */
   reset(index: number, term: number, prefixHash: number): void {
-    this.base = index;
+    this.firstIndex = index + 1;
     this.lastIndex = index;
+    this.lastHash = prefixHash;
     this.hashes = [prefixHash];
     this.newest = { term, fromIndex: index, earlier: null };
   }
 
   private spanAt(index: number): TermSpan {
-    assert(index >= this.base && index <= this.lastIndex, 'the log has no entry at this index', index);
+    if (index < this.firstIndex - 1 || index > this.lastIndex) noEntry(index);
     let span = this.newest;
     while (span.fromIndex > index && span.earlier !== null) span = span.earlier;
     return span;
   }
+}
+
+function noEntry(index: number): never {
+  throw new AssertionError('the log has no entry at this index', [index]);
 }
 
 /** The hash of a prefix; if no node has ever had it, a number that identifies it. */
