@@ -95,8 +95,11 @@ export class Facts {
   onProgress: Fact<[
     node: NodeView, follower: NodeId, previous: number, matchIndex: number, nextIndex: number,
   ]> = ignored;
-  /** A step that changed `node` is over. All other facts about the step itself have come before. */
-  onStep: Fact<[node: NodeView]> = ignored;
+  /**
+   * A step that changed `node` is over. All other facts about the step itself have come before. The numbers are the node's term
+   * and indexes before the step; `snapshotIndex` is 0 if it had no snapshot.
+   */
+  onStep: Fact<[node: NodeView, term: number, commitIndex: number, lastApplied: number, snapshotIndex: number]> = ignored;
 
   /** A node applied an entry. `commandHash` is the hash of the entry that prefix hashes are made of. */
   onApply: Fact<[node: NodeView, index: number, commandHash: number, stateHash: number]> = ignored;

@@ -128,6 +128,12 @@ export class History {
     return node;
   }
 
+  /** Tells a step in which only these members change. */
+  step(node: FakeNode, change: Partial<FakeNode> = {}): void {
+    const { currentTerm, commitIndex, lastApplied, snapshot } = node;
+    this.checks.facts.onStep(Object.assign(node, change), currentTerm, commitIndex, lastApplied, snapshot?.index ?? 0);
+  }
+
   term(node: FakeNode, term: number): void {
     const previous = node.currentTerm;
     node.currentTerm = term;
@@ -224,7 +230,7 @@ export class History {
     node.commitIndex = Math.max(index, previous);
     node.lastApplied = Math.max(index, node.lastApplied);
     this.checks.facts.onCommit(node, previous, node.role === 'leader');
-    this.checks.facts.onStep(node);
+    this.step(node);
     node.journal.log.items = [...node.log.items];
     node.journal.log.base = index;
     node.journal.durableLength = node.journal.log.lastIndex;
@@ -250,7 +256,7 @@ export class History {
       node.lastApplied = i;
       this.checks.facts.onApply(node, i, hashOf(node.log.item(i)), node.log.prefixHashAt(i));
     }
-    this.checks.facts.onStep(node);
+    this.step(node);
   }
 
   /** Goes down, and comes back with the first `kept` entries. */

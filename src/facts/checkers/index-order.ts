@@ -8,42 +8,29 @@ import type { NodeId } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
 import type { NodeView } from '../views.ts';
 
-interface Seen {
-  term: number;
-  commit: number;
-  applied: number;
-  snapshot: number;
-}
+const FALLS = {
+  'term-fell': (from: number, to: number) => `went back from term ${from} to ${to}`,
+  'commit-fell': (from: number, to: number) => `lowered its commit index from ${from} to ${to}`,
+  'snapshot-fell': (from: number, to: number) => `went back from a snapshot up to index ${from} to one up to index ${to}`,
+  'applied-fell': (from: number, to: number) => `lowered lastApplied from ${from} to ${to}`,
+};
 
 export class IndexOrder implements Checker {
   readonly name = 'index-order';
   readonly class = 'rule';
   private readonly context: CheckContext;
-  /** By node. */
-  private readonly before: (Seen | undefined)[] = [];
 
   constructor(context: CheckContext) {
     this.context = context;
   }
 
-  onBoot(node: NodeView): void {
-    const { currentTerm: term, commitIndex: commit, lastApplied: applied } = node;
-    this.before[node.id] = { term, commit, applied, snapshot: node.snapshot?.index ?? 0 };
-  }
-
-  onStep(node: NodeView): void {
+  onStep(node: NodeView, termBefore: number, commitBefore: number, appliedBefore: number, snapshotBefore: number): void {
     const { currentTerm, commitIndex, lastApplied, log } = node;
     const snapshot = node.snapshot?.index ?? 0;
-    const seen = this.before[node.id];
-    if (seen !== undefined) {
-      if (currentTerm < seen.term || commitIndex < seen.commit || snapshot < seen.snapshot || lastApplied < seen.applied) {
-        this.tellFall(node, snapshot, seen);
-      }
-      seen.term = currentTerm;
-      seen.commit = commitIndex;
-      seen.applied = lastApplied;
-      seen.snapshot = snapshot;
-    }
+    if (currentTerm < termBefore) this.tellFall(node, 'term-fell', termBefore, currentTerm);
+    else if (commitIndex < commitBefore) this.tellFall(node, 'commit-fell', commitBefore, commitIndex);
+    else if (snapshot < snapshotBefore) this.tellFall(node, 'snapshot-fell', snapshotBefore, snapshot);
+    else if (lastApplied < appliedBefore) this.tellFall(node, 'applied-fell', appliedBefore, lastApplied);
     if (log.firstIndex - 1 > snapshot || snapshot > lastApplied || lastApplied > commitIndex || commitIndex > log.lastIndex) {
       this.tellDisorder(node, snapshot);
     }
@@ -64,13 +51,8 @@ export class IndexOrder implements Checker {
     }
   }
 
-  private tellFall({ id, currentTerm: term, commitIndex: commit, lastApplied: applied }: NodeView, snapshot: number, seen: Seen): void {
-    if (term < seen.term) this.tell(id, 'term-fell', `went back from term ${seen.term} to ${term}`);
-    if (commit < seen.commit) this.tell(id, 'commit-fell', `lowered its commit index from ${seen.commit} to ${commit}`);
-    if (snapshot < seen.snapshot) {
-      this.tell(id, 'snapshot-fell', `went back from a snapshot up to index ${seen.snapshot} to one up to index ${snapshot}`);
-    }
-    if (applied < seen.applied) this.tell(id, 'applied-fell', `lowered lastApplied from ${seen.applied} to ${applied}`);
+  private tellFall({ id }: NodeView, clause: keyof typeof FALLS, from: number, to: number): void {
+    this.tell(id, clause, FALLS[clause](from, to));
   }
 
   private tell(node: NodeId, clause: string, what: string): void {

@@ -25,13 +25,7 @@ export class ReadGoals implements GoalGroup {
 
   onAsked(node: NodeView, asked: Asked, answered: boolean): void {
     this.answeredAtOnce = answered ? asked : null;
-    if (asked.kind !== 'read' || asked.way === 'stale') return;
-    const isLeading = node.role === 'leader';
-    const hasCommitted = isLeading && hasCommittedInTerm(node);
-    // The leader's lease had expired, so it had to confirm its leadership before it answered.
-    if (asked.way === 'lease' && hasCommitted && !answered) this.reached['lease-expired-under-a-partition']++;
-    if (isLeading && !hasCommitted) this.waiting[asked.id] = node;
-    else if (this.waiting[asked.id] !== undefined) this.waiting[asked.id] = undefined;
+    if (asked.kind === 'read' && asked.way !== 'stale') this.readArrives(node, asked, answered);
   }
 
   onAcknowledged(node: NodeView, _position: number, _isOwn: boolean, asked: Asked): void {
@@ -63,6 +57,15 @@ export class ReadGoals implements GoalGroup {
 
   onFailed(asked: Asked): void {
     if (asked.way === 'stale') this.highestAtStart[asked.id] = undefined;
+  }
+
+  private readArrives(node: NodeView, asked: Asked, answered: boolean): void {
+    const isLeading = node.role === 'leader';
+    const hasCommitted = isLeading && hasCommittedInTerm(node);
+    // The leader's lease had expired, so it had to confirm its leadership before it answered.
+    if (asked.way === 'lease' && hasCommitted && !answered) this.reached['lease-expired-under-a-partition']++;
+    if (isLeading && !hasCommitted) this.waiting[asked.id] = node;
+    else if (this.waiting[asked.id] !== undefined) this.waiting[asked.id] = undefined;
   }
 }
 

@@ -47,9 +47,10 @@ export class FollowersMirror {
     this.progress = progress;
     const before = this.followed;
     this.followed = [];
-    for (const [place, { id, nextIndex }] of progress.entries()) {
-      const known = before[id] ?? { matchIndex: 0, nextIndex, heardUs: nowUs };
-      this.followed[id] = { id, place, matchIndex: known.matchIndex, nextIndex: known.nextIndex, heardUs: known.heardUs };
+    let place = 0;
+    for (const { id, nextIndex } of progress) {
+      this.followed[id] = before[id] ?? { id, place, matchIndex: 0, nextIndex, heardUs: nowUs };
+      place++;
     }
   }
 

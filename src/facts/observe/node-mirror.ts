@@ -2,7 +2,7 @@
  * Remembers one node as it was after its last step, compares it with what it is after the next one, and tells the differences
  * as facts. This is the only place that works out what a step has changed.
  */
-import { assert, AssertionError } from '../../base/assert.ts';
+import { assert, AssertionError, at } from '../../base/assert.ts';
 import type { Micros, NodeEvent, NodeId } from '../../protocol.ts';
 import type {
   EntryId, FollowerProgress, LogEntry, Meaning, NodeContract, NodeState, ReadIndex, SnapshotState,
@@ -118,11 +118,18 @@ export class NodeMirror implements NodeView {
     const { state, facts, commitIndex, lastApplied, currentTerm, role, snapshot } = this;
     if (state === null) throw new AssertionError('only a node that has started takes steps', [this.id]);
     this.replaced = null;
-    const isUnusual = this.isUnusual(state);
+    const { log } = state;
+    // A usual step changes at most the end of the log, the commit and applied indexes, and the progress of followers.
+    // V8 compares two numbers faster than values that may be null, so -1 stands for no node.
+    const isUnusual = state.currentTerm !== currentTerm || state.role !== role
+      || (state.leader ?? -1) !== (this.leader ?? -1) || (state.votedFor ?? -1) !== (this.votedFor ?? -1)
+      || (state.snapshot ?? null) !== this.taken || state.adopted !== this.adopted || log.baseIndex + 1 !== this.log.firstIndex
+      || (state.votesGranted?.length ?? 0) !== this.votes || (state.preVotesGranted?.length ?? 0) !== this.preVotes
+      || (state.reception ?? state.transfer ?? this.reception ?? this.target) !== null
+      || this.isWaiting !== (state.isWaiting ?? false);
     let isChanged = isUnusual && this.followUnusual(state, event, heard);
     this.commitIndex = state.commitIndex;
     this.lastApplied = state.lastApplied;
-    const { log } = state;
     if (isUnusual || (log.lowestChange ?? 0) <= Math.max(log.lastIndex, this.log.lastIndex)) {
       const { configuration } = this;
       if (this.mirrored.step(log, this.snapshot)) isChanged = true;
@@ -135,21 +142,9 @@ export class NodeMirror implements NodeView {
       facts.onSnapshotTaken(this, this.snapshot);
     }
     if (this.role === 'leader') this.followers.follow(state.progress ?? NO_FOLLOWERS, event, heard);
-    if (isChanged || this.commitIndex !== commitIndex || this.lastApplied !== lastApplied) facts.onStep(this);
-  }
-
-  /**
-   * A usual step changes at most the end of the log, the commit and applied indexes, and what a leader knows about its
-   * followers. V8 compares two numbers faster than values that may be null, so -1 stands for no node.
-   */
-  private isUnusual(state: NodeState): boolean {
-    return state.currentTerm !== this.currentTerm || state.role !== this.role
-      || (state.leader ?? -1) !== (this.leader ?? -1) || (state.votedFor ?? -1) !== (this.votedFor ?? -1)
-      || (state.snapshot ?? null) !== this.taken || state.adopted !== this.adopted
-      || state.log.baseIndex + 1 !== this.log.firstIndex
-      || (state.votesGranted?.length ?? 0) !== this.votes || (state.preVotesGranted?.length ?? 0) !== this.preVotes
-      || (state.reception ?? state.transfer ?? this.reception ?? this.target) !== null
-      || this.isWaiting !== (state.isWaiting ?? false);
+    if (isChanged || this.commitIndex !== commitIndex || this.lastApplied !== lastApplied) {
+      facts.onStep(this, currentTerm, commitIndex, lastApplied, snapshot?.index ?? 0);
+    }
   }
 
   /** Tells the facts that come before those of the log. Returns whether the term, vote, role, leader or snapshot has changed. */
@@ -249,9 +244,10 @@ export class NodeMirror implements NodeView {
     if (votesGranted.length !== this.votes) {
       const { currentTerm: term, life, tally } = this;
       if (tally?.term !== term || tally.life === life) this.tally = { term, votes: votesGranted, life };
-      const counted = this.role === 'follower' ? [] : votesGranted.slice(this.votes);
+      for (let i = this.votes; i < votesGranted.length && this.role !== 'follower'; i++) {
+        facts.onVoteCounted(this, at(votesGranted, i), votesGranted);
+      }
       this.votes = votesGranted.length;
-      for (const voter of counted) facts.onVoteCounted(this, voter, votesGranted);
     }
     const preVotes = preVotesGranted === null ? 0 : preVotesGranted.length;
     if (preVotes !== this.preVotes) {

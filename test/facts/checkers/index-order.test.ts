@@ -5,7 +5,7 @@ import { configuration, type FakeNode, History } from '../../support/history.ts'
 function stepped(changes: readonly Partial<FakeNode>[]): History {
   const history = new History([IndexOrder]);
   const a = history.node(1, [1, 1, 1]);
-  for (const change of changes) history.checks.facts.onStep(Object.assign(a, change));
+  for (const change of changes) history.step(a, change);
   return history;
 }
 
@@ -18,7 +18,7 @@ test('a log that starts behind its snapshot is fine, one that starts behind more
     const history = new History([IndexOrder]);
     const a = history.node(1, [1, 1, 1]);
     a.log.base = 2;
-    history.checks.facts.onStep(Object.assign(a, { commitIndex: 3, lastApplied: 3, snapshot: upTo(index) }));
+    history.step(a, { commitIndex: 3, lastApplied: 3, snapshot: upTo(index) });
     expect(history.clauses).toEqual(clauses);
   }
 });
@@ -26,13 +26,6 @@ test('a log that starts behind its snapshot is fine, one that starts behind more
 test('indexes that rise in order are fine, in one step too', () => {
   const rising = [{ commitIndex: 2, lastApplied: 2 }, { commitIndex: 3 }, { lastApplied: 3, currentTerm: 4 }];
   expect(stepped(rising).clauses).toEqual([]);
-});
-
-test('commit and applied may restart low after a crash, and an unsynced term may be lost', () => {
-  const history = stepped([{ commitIndex: 3, lastApplied: 3, currentTerm: 4 }]);
-  const a = history.node(1, [1, 1]);
-  history.checks.facts.onStep(a);
-  expect(history.violations).toEqual([]);
 });
 
 test.each([

@@ -96,6 +96,26 @@ test('after every step the view of a node equals the node', () => {
   expect(steps).toBeGreaterThan(2_000);
 });
 
+test('a step is told with the term and the indexes that its node had after its previous step or its start', () => {
+  const { checks } = collecting();
+  const last = new Map<number, readonly number[]>();
+  const remember = ({ id, currentTerm, commitIndex, lastApplied, snapshot }: NodeView) =>
+    last.set(id, [currentTerm, commitIndex, lastApplied, snapshot?.index ?? 0]);
+  const [told, expected]: [unknown[], unknown[]] = [[], []];
+  checks.listen('test', {
+    onBoot: remember,
+    onStep(node, ...before) {
+      told.push(before);
+      expected.push(last.get(node.id));
+      remember(node);
+    },
+  });
+  const inspection: Inspection = { observer: observeRaft(checks), violations: [], unknowns: [], goals: () => ({}) };
+  run(drawCase(raftSystem, present(findProfile(raftSystem, 'snapshots'), 'a profile'), 1, 'end', {}), { ...raftSystem, inspect: () => inspection });
+  expect(told).toEqual(expected);
+  expect([...last.values()].some((values) => values.every((value) => value > 0))).toBe(true);
+});
+
 /** The observer, and then a look at the node, after each step and boot. */
 function followedBy(
   observer: Observer<Raft>, look: (node: number, state: RaftState) => void,
