@@ -21,7 +21,7 @@ export interface ChecksOptions {
 
 export class Checks {
   readonly ghosts: Ghosts;
-  /** Tell the facts of the run to these functions. */
+  /** Call these methods to tell the facts of the run. */
   readonly facts: Facts;
   readonly goals: readonly GoalGroup[];
   /** In the order of events. */
@@ -29,7 +29,7 @@ export class Checks {
   readonly unknowns: Unknown[] = [];
   private readonly moment: Moment;
   private readonly onViolation: ((violation: Violation) => void) | undefined;
-  /** Those that have neither found a violation nor given up. */
+  /** The checkers that have not been stopped. */
   private checkers: readonly Checker[];
   /** The checkers that have `settled` or `mayProbe`, and so can delay the end of a run. */
   private waiting: readonly Checker[];
@@ -60,7 +60,7 @@ export class Checks {
     this.stream.add(owner, listener);
   }
 
-  /** The checkers that have neither found a violation nor given up. */
+  /** The checkers that are still on: they have not found a violation, given up, or been stopped. */
   names(): readonly Pick<Checker, 'name' | 'class'>[] {
     return this.checkers.map((checker) => ({ name: checker.name, class: checker.class }));
   }

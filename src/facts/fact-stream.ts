@@ -1,6 +1,6 @@
 /**
  * Passes each fact to its listeners, in the order in which they were added. A listener that throws is reported to `blame`,
- * and the others still get the fact.
+ * and the others still get the fact. Adding or removing a listener takes effect at once, even while a fact is being told.
  */
 import { at } from '../base/assert.ts';
 import type { Facts } from './facts.ts';
@@ -8,41 +8,41 @@ import { type Teller, tellerOf } from './tellers.ts';
 
 /** A plain object, or an instance with methods. */
 export interface NamedListener extends Partial<Facts> {
-  /** For reports of its errors. */
   readonly name: string;
 }
 
-type Blame = (name: string, error: unknown) => void;
+type Blame = (owner: string, error: unknown) => void;
 
 export class FactStream {
   /** Calling one of these methods tells that fact to the listeners. */
   readonly facts: Facts;
   private readonly blame: Blame;
-  /** Each teller passes the facts on to the next one. */
-  private readonly groups: { readonly listeners: readonly NamedListener[]; readonly teller: Teller }[] = [];
+  /** Each teller passes the facts on to the next one. `owners` has one name for each of its listeners. */
+  private readonly groups: { readonly owners: readonly string[]; readonly teller: Teller }[] = [];
 
+  /** The owner of each of these listeners is its name. */
   constructor(listeners: readonly NamedListener[], blame: Blame) {
     this.blame = blame;
-    this.facts = this.connect(listeners);
+    this.facts = this.connect(listeners, listeners.map(({ name }) => name));
   }
 
   /** Copies the functions of `listener`, because a user may change that object later. */
-  add(name: string, listener: Partial<Facts>): void {
-    this.connect([{ ...listener, name }]);
+  add(owner: string, listener: Partial<Facts>): void {
+    this.connect([{ ...listener }], [owner]);
   }
 
-  /** Removes all listeners with this name. */
-  remove(name: string): void {
-    for (const { listeners, teller } of this.groups) {
-      for (const [place, listener] of listeners.entries()) if (listener.name === name) teller.drop(place);
+  /** Removes all listeners of an owner. */
+  remove(owner: string): void {
+    for (const { owners, teller } of this.groups) {
+      for (let place = 0; place < owners.length; place++) if (owners[place] === owner) teller.drop(place);
     }
   }
 
-  private connect(listeners: readonly NamedListener[]): Teller {
-    const teller = tellerOf(listeners, (place, error) => this.blame(at(listeners, place).name, error));
+  private connect(listeners: readonly Partial<Facts>[], owners: readonly string[]): Teller {
+    const teller = tellerOf(listeners, (place, error) => this.blame(at(owners, place), error));
     const last = this.groups.at(-1);
     if (last !== undefined) last.teller.next = teller;
-    this.groups.push({ listeners, teller });
+    this.groups.push({ owners, teller });
     return teller;
   }
 }

@@ -1,7 +1,7 @@
 /**
  * The facts of a run: what checkers, goals, coverage, explanations and pictures learn about consensus. Each member of
  * `Facts` defines one fact: its name and its values. Nothing else has to be written for a new fact, except where it is
- * found (`observe/`). A listener is an object with some of these functions as its methods; `FactStream` calls it.
+ * found (`observe/`). A listener is an object with some of these functions as its methods (`fact-stream.ts`).
  *
  * The facts of a step come in this order: request or snapshot chunk (with the node as it was before), term, vote, role,
  * leader, counted votes, installed snapshot, log, configuration, commit, taken snapshot, progress, step. Later, when the
@@ -96,10 +96,12 @@ export class Facts {
     node: NodeView, follower: NodeId, previous: number, matchIndex: number, nextIndex: number,
   ]> = ignored;
   /**
-   * A step that changed `node` is over. All other facts about the step itself have come before. The numbers are the node's term
-   * and indexes before the step; `snapshotIndex` is 0 if it had no snapshot.
+   * A step that changed `node` is over. All other facts about the step itself have come before. `snapshotBefore` is the index
+   * of the node's previous snapshot, or 0.
    */
-  onStep: Fact<[node: NodeView, term: number, commitIndex: number, lastApplied: number, snapshotIndex: number]> = ignored;
+  onStep: Fact<[
+    node: NodeView, termBefore: number, commitBefore: number, appliedBefore: number, snapshotBefore: number,
+  ]> = ignored;
 
   /** A node applied an entry. `commandHash` is the hash of the entry that prefix hashes are made of. */
   onApply: Fact<[node: NodeView, index: number, commandHash: number, stateHash: number]> = ignored;

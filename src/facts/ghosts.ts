@@ -209,7 +209,7 @@ export class Ghosts implements Partial<Facts> {
     return this.startedById[id];
   }
 
-  /** The nodes that will never run again, because they were shut down for good or refused their disk. */
+  /** The nodes that were shut down for good, or that refused their disk and have not started with another one since. */
   get gone(): ReadonlySet<NodeId> {
     return this.goneNodes;
   }

@@ -95,6 +95,8 @@ type Part = StatePart | 'records' | 'messages' | 'requests' | 'readIndexes' | 'c
 interface CheckerEntry {
   readonly create: (context: CheckContext, timing: Timing, contract: NodeContract) => Checker;
   readonly needs: readonly Part[];
+  /** Whether it applies to a run with these settings. Absent: to all runs. */
+  readonly isOn?: (timing: Timing) => boolean;
 }
 
 /** A leader is stable if it has not changed for this many heartbeat intervals. */
@@ -157,17 +159,23 @@ const CHECKERS: readonly CheckerEntry[] = [
       return new LivenessUnderPartitions(context, spanUs, lateUs, preVote ? leaderWithinUs : undefined);
     },
     needs: [],
+    // Without CheckQuorum, a leader that can't reach a majority does not step down.
+    isOn: ({ checkQuorum }) => checkQuorum,
   },
 ];
 
 function checksOf(contract: NodeContract, timing: Timing, moment: Moment): Checks {
   const absent = absentFrom(contract);
+  const off: string[] = [];
   const checkers = CHECKERS.filter(({ needs }) => !needs.some((part) => absent.includes(part)))
-    .map(({ create }) => (context: CheckContext): Checker => create(context, timing, contract));
+    .map(({ create, isOn }) => (context: CheckContext): Checker => {
+      const checker = create(context, timing, contract);
+      if (isOn?.(timing) === false) off.push(checker.name);
+      return checker;
+    });
   const checks = new Checks({ moment, checkers, goals, gauges: [LeadershipGauge] });
-  // Leaders that can't reach a majority must step down for this checker. It is created anyway, so that all runs of a system
-  // have the same listeners (`tellers.ts`).
-  if (!timing.checkQuorum) checks.stop('liveness-under-partitions');
+  // These are created too, because facts are told faster if all runs of a system have the same listeners (`tellers.ts`).
+  for (const name of off) checks.stop(name);
   return checks;
 }
 

@@ -16,7 +16,7 @@ export type Listener = { readonly [fact in keyof Facts]?: Hear };
 export type OnThrow = (place: number, error: unknown) => void;
 
 export interface Teller extends Facts {
-  /** It gets each fact after the listeners. */
+  /** Another teller, which gets each fact after the listeners of this one. */
   next: Facts | undefined;
   /** Tells no more facts to the listener at this place of the list. */
   drop(place: number): void;
@@ -45,7 +45,10 @@ export function tellerOf(listeners: readonly Listener[], onThrow: OnThrow): Tell
   return tellerOf(listeners, onThrow);
 }
 
-/** Listeners of the same kind hear the same facts. The kind is their class, or for plain objects the names of these facts. */
+/**
+ * Listeners of the same kind hear the same facts. The kind of a plain object is the names of these facts. The kind of an instance
+ * is its class, so it must not have facts as properties of its own.
+ */
 function kindOf(listener: Listener): unknown {
   const { constructor } = listener;
   return constructor === Object ? FACTS.filter((fact) => hears(listener, fact)).join() : constructor;

@@ -36,6 +36,15 @@ test('an added listener keeps the functions that it had then', () => {
   expect([heals, thrown]).toEqual([1, []]);
 });
 
+test('an added listener keeps a name of its own', () => {
+  const seen: string[] = [];
+  const { facts, stream } = streamOf([]);
+  const listener = { name: 'mine', onHeal() { seen.push(this.name); } };
+  stream.add('owner', listener);
+  facts.onHeal();
+  expect(seen).toEqual(['mine']);
+});
+
 test.each([undefined, null, false])('a member that is %s is not called', (onHeal) => {
   const { facts, stream, thrown } = streamOf([]);
   stream.add('empty', { onHeal } as unknown as Partial<Facts>);
@@ -43,7 +52,7 @@ test.each([undefined, null, false])('a member that is %s is not called', (onHeal
   expect(thrown).toEqual([]);
 });
 
-test('an error is reported with the name of the listener that threw it, even if it was added under two names', () => {
+test('an error is reported with the owner of the listener that threw it, even if two owners have added the same one', () => {
   const { facts, stream, thrown } = streamOf([new Counter()]);
   const broken = { onHeal() { throw new Error('broken'); } };
   stream.add('one', broken);
@@ -52,7 +61,7 @@ test('an error is reported with the name of the listener that threw it, even if 
   expect(thrown).toEqual(['one: Error: broken', 'other: Error: broken']);
 });
 
-test('all listeners with a removed name get no later fact', () => {
+test('the listeners of a removed owner get no later fact', () => {
   const [removed, kept] = [new Counter('removed'), new Counter('kept')];
   const { facts, stream } = streamOf([removed, kept]);
   stream.add('removed', { onHeal: () => removed.onHeal() });

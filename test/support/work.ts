@@ -69,9 +69,9 @@ function counting(name: keyof Work): (original: Call) => Call {
 
 /** Counts each fact that has listeners, and each call of a listener. */
 function countingFacts(connect: Call): Call {
-  return function connectCounted(this: unknown, given) {
+  return function connectCounted(this: unknown, given, owners) {
     const listeners = given as readonly object[];
-    const teller = connect.call(this, listeners) as object;
+    const teller = connect.call(this, listeners, owners) as object;
     for (const fact of Object.keys(new Facts())) {
       const audience = listeners.filter((listener) => fact in listener);
       for (const listener of audience) replaced(listener, fact, counting('listener calls'));

@@ -52,14 +52,8 @@ export class PersistBeforeSend implements Checker {
   }
 
   onAckMade(node: NodeView, term: number, matchIndex: number, journal: JournalView): void {
-    const { log } = journal;
-    if (matchIndex > 0 && journal.term < term) this.tellAck(node, 'term-not-written', term, matchIndex, journal);
-    // In the leader's term, the node never removes entries that it has acknowledged. If the node is in another term already,
-    // its logs may have changed since.
-    else if (node.currentTerm !== term) return;
-    else if (matchIndex > log.lastIndex) this.tellAck(node, 'entry-not-written', term, matchIndex, journal);
-    else if (isShown(node.log, matchIndex) && isShown(log, matchIndex)
-      && log.prefixHashAt(matchIndex) !== node.log.prefixHashAt(matchIndex)) this.tellAck(node, 'other-entry-written', term, matchIndex, journal);
+    const clause = brokenByAck(node, term, matchIndex, journal);
+    if (clause !== null) this.tellAck(node, clause, term, matchIndex, journal);
   }
 
   onAckLeft(node: NodeView, term: number, matchIndex: number, journal: JournalView, madeAt: number): void {
@@ -86,7 +80,19 @@ export class PersistBeforeSend implements Checker {
 
 type AckClause = 'term-not-written' | 'entry-not-written' | 'other-entry-written' | 'entry-not-durable';
 
-/** The end of the message for each clause. */
+/** The clause that an acknowledgement breaks when it is made; null if there is none. */
+function brokenByAck(node: NodeView, term: number, matchIndex: number, journal: JournalView): AckClause | null {
+  const { log } = journal;
+  if (matchIndex > 0 && journal.term < term) return 'term-not-written';
+  // In the leader's term, the node never removes entries that it has acknowledged. If the node is in another term already,
+  // its logs may have changed since.
+  if (node.currentTerm !== term) return null;
+  if (matchIndex > log.lastIndex) return 'entry-not-written';
+  if (!isShown(node.log, matchIndex) || !isShown(log, matchIndex)) return null;
+  return log.prefixHashAt(matchIndex) === node.log.prefixHashAt(matchIndex) ? null : 'other-entry-written';
+}
+
+/** For each clause, the words that follow "Node 1 acknowledged index 2 in term 3". */
 const WRONG_ACKS: { readonly [clause in AckClause]: (journal: JournalView, matchIndex: number) => string } = {
   'term-not-written': ({ term }) => `, but its journal ends in term ${term}`,
   'entry-not-written': ({ log }) => `, but the log in its journal ends at index ${log.lastIndex}`,

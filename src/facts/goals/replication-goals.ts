@@ -39,6 +39,7 @@ export class ReplicationGoals implements GoalGroup {
   onProgress(
     { id, log, currentTerm }: NodeView, follower: NodeId, _previous: number, matchIndex: number, nextIndex: number,
   ): void {
+    // A new leader does not know the follower's log yet, so its `nextIndex` may be lower than necessary.
     if (matchIndex === 0 && this.hasEntry(follower, log, nextIndex)) this.reached['next-index-below-what-a-follower-has']++;
     const lag = this.lagging[follower];
     const isLagging = lag !== undefined && lag.leader === id && lag.term === currentTerm;
@@ -54,7 +55,7 @@ export class ReplicationGoals implements GoalGroup {
     this.reached['message-duplicated']++;
   }
 
-  /** A new leader does not know the follower's log yet, so its `nextIndex` may be lower than necessary. */
+  /** Whether the follower has ever had the leader's log up to `index` on disk. */
   private hasEntry(follower: NodeId, log: LogView, index: number): boolean {
     return index >= log.firstIndex && index <= log.lastIndex && this.ghosts.isHolder(follower, index, log.prefixHashAt(index));
   }

@@ -2,7 +2,7 @@
  * Remembers the log that a node had in memory: its entries by reference, the hashes of its prefixes, and its configurations.
  * Tells what a step, a snapshot or a crash has changed.
  */
-import { at } from '../../base/assert.ts';
+import { assert, at } from '../../base/assert.ts';
 import { isPlain } from '../../base/equal.ts';
 import type { Configuration, LogEntry, NodeLog } from '../contract.ts';
 import type { Facts } from '../facts.ts';
@@ -65,8 +65,9 @@ export class LogMirror {
     const isMoved = baseIndex + 1 !== this.log.firstIndex;
     if (isMoved) this.moveBase(log, snapshot, 'onTruncate');
     const isTruncated = lowestChange <= this.log.lastIndex && this.truncate(log, lowestChange, 'onTruncate');
-    const isLonger = lowestChange <= lastIndex && this.extend(log);
-    return isMoved || isTruncated || isLonger;
+    if (lowestChange > lastIndex) return isMoved || isTruncated;
+    assert(lowestChange <= this.log.lastIndex + 1, '`lowestChange` of a log must not skip entries that the step appended', lowestChange);
+    return this.extend(log) || isMoved || isTruncated;
   }
 
   /** The log starts after another entry: one of its own, or the last one of a snapshot that replaced it. */
@@ -106,7 +107,7 @@ export class LogMirror {
     this.entries = entries;
   }
 
-  /** Removes the entries from `from` on that `log` no longer has. Returns whether there are any. */
+  /** Finds the first entry at `from` or later that `log` no longer has, and removes it and all later ones. Returns whether it did. */
   private truncate(log: NodeLog, from: number, dropped: Dropped): boolean {
     const { entries, facts, node } = this;
     const { firstIndex, lastIndex: previousLast } = this.log;
@@ -124,7 +125,7 @@ export class LogMirror {
     return true;
   }
 
-  /** Appends the entries that `log` has in addition. Returns whether there are any. */
+  /** Appends the entries of `log` that follow the last one of the mirror. Returns whether it appended any. */
   private extend(log: NodeLog): boolean {
     const { facts, node } = this;
     const first = this.log.lastIndex + 1;

@@ -147,7 +147,10 @@ export class NodeMirror implements NodeView {
     }
   }
 
-  /** Tells the facts that come before those of the log. Returns whether the term, vote, role, leader or snapshot has changed. */
+  /**
+   * Copies everything but the log from the node, and tells the facts that come before those of the log. Returns whether the
+   * term, vote, role, leader or snapshot has changed.
+   */
   private followUnusual(state: NodeState, { nowUs }: NodeEvent, heard: Meaning | null): boolean {
     const { facts, currentTerm, votedFor, role, leader } = this;
     const { isWaiting = false, snapshot = null } = state;

@@ -1,6 +1,6 @@
 /**
  * Finds the request that sent a command. Most systems put the command's object into their logs as it is, but some copy it.
- * A lookup returns null if no client has sent the command, or if several requests have.
+ * A lookup returns null if an operator or a script has sent the command, or if several requests have.
  */
 import { at } from '../../base/assert.ts';
 import { canonicalJson } from '../../base/canonical-json.ts';
@@ -9,7 +9,7 @@ import type { Asked } from '../views.ts';
 /** Up to this number of commands, searching their list is faster than hashing each of them. Few runs have more. */
 const SEARCHED = 300;
 
-/** A map that contains the first `count` commands. The others are added when it is used next. */
+/** A map of the first `count` commands. Each lookup first adds the commands that were sent since the last one. */
 interface Index {
   readonly keyOf: (command: unknown) => unknown;
   readonly askers: Map<unknown, Asked | null>;

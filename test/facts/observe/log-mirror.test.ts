@@ -21,6 +21,13 @@ function listener(heard: string[]): Facts {
   });
 }
 
+test('a log whose lowest change is above an entry that the step appended is refused', () => {
+  const mirror = new LogMirror({ id: 1 } as NodeView, cluster, new Facts(), () => undefined);
+  mirror.recover(logOf(1), cluster);
+  expect(() => mirror.step(Object.assign(logOf(1, 1, 1), { lowestChange: 3 }), null)).toThrow('`lowestChange` of a log must not skip');
+  expect(mirror.step(Object.assign(logOf(1, 1, 1), { lowestChange: 2 }), null)).toBe(true);
+});
+
 test('a snapshot that replaced a whole log, and was lost in a crash, leaves the log as it was', () => {
   const hashes = new PrefixLog();
   for (const term of [1, 1, 1]) hashes.append(createEntry(term, null));
