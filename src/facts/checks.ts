@@ -60,11 +60,6 @@ export class Checks {
     this.stream.add(owner, listener);
   }
 
-  /** The checkers that are still on: they have not found a violation, given up, or been stopped. */
-  names(): readonly Pick<Checker, 'name' | 'class'>[] {
-    return this.checkers.map((checker) => ({ name: checker.name, class: checker.class }));
-  }
-
   /** Tells no later facts to this checker, or to the listeners of this owner. */
   stop(owner: string): void {
     this.checkers = this.checkers.filter(({ name }) => name !== owner);
