@@ -201,7 +201,7 @@ export class JournalMirror implements JournalView {
 
   private hardState({ term, votedFor }: Pick<CheckpointView, 'term' | 'votedFor'>, position: number): void {
     const last = this.votes.at(-1);
-    if (last?.term !== term || (last.votedFor ?? -1) !== (votedFor ?? -1)) this.votes.push({ term, votedFor, position });
+    if (last?.term !== term || last.votedFor !== votedFor) this.votes.push({ term, votedFor, position });
     this.term = term;
   }
 
