@@ -8,13 +8,6 @@ import type { NodeId } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
 import type { NodeView } from '../views.ts';
 
-const FALLS = {
-  'term-fell': (from: number, to: number) => `went back from term ${from} to ${to}`,
-  'commit-fell': (from: number, to: number) => `lowered its commit index from ${from} to ${to}`,
-  'snapshot-fell': (from: number, to: number) => `went back from a snapshot up to index ${from} to one up to index ${to}`,
-  'applied-fell': (from: number, to: number) => `lowered lastApplied from ${from} to ${to}`,
-};
-
 export class IndexOrder implements Checker {
   readonly name = 'index-order';
   readonly class = 'rule';
@@ -60,3 +53,11 @@ export class IndexOrder implements Checker {
     this.context.report({ checker: this, clause, kinds: ['step'], message, source: 'Raft Fig. 2, §5.3, §7', node });
   }
 }
+
+/** For each clause, the words that follow "Node 1". */
+const FALLS = {
+  'term-fell': (from: number, to: number) => `went back from term ${from} to ${to}`,
+  'commit-fell': (from: number, to: number) => `lowered its commit index from ${from} to ${to}`,
+  'snapshot-fell': (from: number, to: number) => `went back from a snapshot up to index ${from} to one up to index ${to}`,
+  'applied-fell': (from: number, to: number) => `lowered lastApplied from ${from} to ${to}`,
+};
