@@ -3,10 +3,11 @@
 import { builtinModules } from 'node:module';
 import js from '@eslint/js';
 import tseslint from 'typescript-eslint';
+import { impureFolders } from './config/impure-folders.cjs';
 
 const belowCli = ['src/**/*.ts'];
 /** Code that may touch the machine. */
-const cli = ['src/cli/**/*.ts', 'src/foreign/**/*.ts'];
+const cli = impureFolders.map((folder) => `${folder}/**/*.ts`);
 const page = ['src/page/**/*.{ts,tsx}'];
 const javaScript = ['**/*.js', '**/*.mjs', '**/*.cjs'];
 
@@ -118,7 +119,7 @@ export default tseslint.config(
   },
   {
     name: 'whitewater/default-exports',
-    files: ['scenarios/**/*.ts', 'examples/**/*.ts', '*.config.ts', '**/*.d.ts', ...javaScript],
+    files: ['scenarios/**/*.ts', 'examples/**/*.ts', '**/*.config.ts', '**/*.d.ts', ...javaScript],
     rules: { 'no-restricted-syntax': ['error', forIn] },
   },
   {

@@ -7,7 +7,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { runPage, runTitle } from '../src/report/run-page.ts';
+import { runPage, runTitle } from '../src/report/html/run-page.ts';
 import { findChromium, launchChromium } from '../test/support/chromium.ts';
 import { longCase } from './support/long-case.ts';
 

@@ -5,12 +5,12 @@
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { CampaignFold, type SeedResult } from '../src/campaign/fold.ts';
-import { runBatch } from '../src/cli/batch.ts';
-import { settingsOf, subjectOf } from '../src/cli/campaign/prepare.ts';
-import type { CampaignRequest } from '../src/cli/campaign/request.ts';
+import { CampaignFold, type SeedResult } from '../src/campaign/results/fold.ts';
+import { runBatch } from '../src/campaign/workers/batch.ts';
+import { settingsOf, subjectOf } from '../src/campaign/engine/prepare.ts';
+import type { CampaignRequest } from '../src/campaign/engine/request.ts';
 import { storedSummary } from '../src/cli/campaign/tell.ts';
-import { Store } from '../src/cli/store/store.ts';
+import { Store } from '../src/campaign/store/store.ts';
 
 const SEEDS = 3000;
 /** The number of results that a worker returns at once. */

@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { measure } from 'mitata';
 import { EventQueue } from '../src/base/event-queue.ts';
-import type { Case } from '../src/run/case-type.ts';
+import type { Case } from '../src/run/cases/case-type.ts';
 import { run } from '../src/run/run.ts';
 import { raftSystem } from '../src/systems/raft/system.ts';
 import { calmCase, chaosCase, repeated, restartingCase } from './support/plans.ts';

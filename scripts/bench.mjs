@@ -22,7 +22,7 @@ const options = ['--expose-gc', '--max-semi-space-size=128'];
 const reference = { libraries: '528c2de' };
 
 const { against, names } = request();
-run(process.execPath, [tsc, '-p', 'tsconfig.bench.json']);
+run(process.execPath, [tsc, '-p', 'config/tsconfig.bench.json']);
 if (against === undefined) {
   if (names.includes('throughput')) await bundleBenchmark('throughput');
   for (const name of names) run(process.execPath, [...options, join('dist-bench', 'bench', `${name}.js`)]);

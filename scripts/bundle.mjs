@@ -12,7 +12,7 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const chunks = join(root, 'dist/chunks');
 /** The entry modules. Other programs that import them get the same module instances as the program itself. */
 const entries = [
-  'index', 'testing/fast-check', 'testing/vitest', 'cli/main', 'cli/program', 'cli/worker', 'cli/history-worker', 'cli/process-worker', 'foreign/keeper', 'foreign/javascript/virtual-time', 'foreign/library-server', 'systems/raft/system', 'systems/register/system',
+  'index', 'testing/fast-check', 'testing/vitest', 'cli/main', 'cli/program', 'campaign/workers/worker', 'cli/histories/history-worker', 'campaign/workers/process-worker', 'runtimes/process/watchdog', 'systems/library/virtual-time/virtual-time', 'runtimes/shared-library/library-server', 'systems/raft/system', 'systems/register/system',
 ];
 const included = ['chalk', 'yargs', 'zod'];
 /** These modules and their imports are the code that runs for each event. */
@@ -38,7 +38,7 @@ export async function bundleBenchmark(name) {
 }
 
 async function bundle(options) {
-  const plugin = smallBytecode(frequent.map((entry) => join(root, `src/${entry}.ts`)), join(root, 'tsconfig.base.json'));
+  const plugin = smallBytecode(frequent.map((entry) => join(root, `src/${entry}.ts`)), join(root, 'config/tsconfig.base.json'));
   const { metafile, outputFiles } = await build({
     absWorkingDir: root, bundle: true, format: 'esm', platform: 'node', target: 'node20', metafile: true, write: false,
     logLevel: 'warning', plugins: [plugin], ...options,

@@ -7,7 +7,7 @@ import { build } from 'esbuild';
 import { licensesOf } from './bundle.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
-const guest = join(root, 'src/foreign/javascript/guest');
+const guest = join(root, 'src/runtimes/javascript/guest');
 
 /** Packages that load the package `process` get the global object. */
 const processPackage = {
@@ -17,11 +17,11 @@ const processPackage = {
 
 export async function buildJavaScriptRuntime() {
   const { metafile } = await build({
-    absWorkingDir: root, outfile: 'dist/foreign/javascript-runtime.js', bundle: true, format: 'iife', globalName: 'whitewaterRuntime', platform: 'browser',
+    absWorkingDir: root, outfile: 'dist/runtimes/javascript-runtime.js', bundle: true, format: 'iife', globalName: 'whitewaterRuntime', platform: 'browser',
     target: 'node20', mainFields: ['main'], minifySyntax: true, minifyWhitespace: true, logLevel: 'warning', metafile: true,
     stdin: { contents: 'import { boot } from "./boot.ts"; export { boot }', resolveDir: guest, loader: 'ts' },
     banner: { js: '(() => {' }, footer: { js: 'return whitewaterRuntime.boot })()' },
     define: { global: 'globalThis' }, plugins: [processPackage],
   });
-  writeFileSync(join(root, 'dist/foreign/LICENSES.txt'), licensesOf(Object.keys(metafile.inputs)));
+  writeFileSync(join(root, 'dist/runtimes/LICENSES.txt'), licensesOf(Object.keys(metafile.inputs)));
 }

@@ -10,7 +10,7 @@ import ts from 'typescript';
 export function smallBytecode(entries, config) {
   const { options } = ts.getParsedCommandLineOfConfigFile(config, {}, ts.sys);
   const program = ts.createProgram(entries, options);
-  const types = { checker: program.getTypeChecker(), assertFile: program.getSourceFile(join(dirname(config), 'src/base/assert.ts')) };
+  const types = { checker: program.getTypeChecker(), assertFile: program.getSourceFile(join(dirname(config), '../src/base/assert.ts')) };
   const texts = new Map(program.getSourceFiles().filter(({ isDeclarationFile }) => !isDeclarationFile)
     .map((file) => [resolve(file.fileName), textOf(file, types)]));
   return {

@@ -19,9 +19,9 @@ export type { ScenarioWorld } from './debug/scenario/scenario-world.ts';
 
 // Cases and runs. A run is a pure function of its case.
 export type { CheckerClass, Unknown, Violation } from './facts/checker.ts';
-export type { Case, ChoiceTable, Expectation, StopAt } from './run/case-type.ts';
-export { formatCase, parseCase } from './run/case.ts';
-export type { ParsedCase } from './run/check-case.ts';
+export type { Case, ChoiceTable, Expectation, StopAt } from './run/cases/case-type.ts';
+export { formatCase, parseCase } from './run/cases/case.ts';
+export type { ParsedCase } from './run/cases/check-case.ts';
 export { makeChoices, type Outcome, prepare, run, type Running, type Watcher } from './run/run.ts';
 export { planCase, type PlanOutcome, type RunOptions, runPlan, type TestPlan } from './run/test-plan.ts';
 export type {
@@ -40,7 +40,7 @@ export type { CrashDamage, DiskFailure, LossReason, Moment, Observer } from './k
 export type { Occurrence } from './kernel/occurrence.ts';
 export type { Point } from './kernel/triggers.ts';
 export type { ClientScript, Workload } from './kernel/workload.ts';
-export type { LogCell, NodePicture, PeerPicture, Pictures } from './systems/picture.ts';
+export type { LogCell, NodePicture, PeerPicture, Pictures } from './system-interface/picture.ts';
 export { raftSystem } from './systems/raft/system.ts';
 export { registerSystem } from './systems/register/system.ts';
 export {
@@ -49,7 +49,7 @@ export {
 } from './facts/contract.ts';
 export type { Wanted } from './facts/views.ts';
 export { type AvailableChecker, checkersOf, type Timing } from './facts/inspect.ts';
-export { type ConsensusSystem, defineConsensusSystem } from './systems/consensus/define.ts';
+export { type ConsensusSystem, defineConsensusSystem } from './consensus/define.ts';
 export type {
   LibraryFeature, LibraryHost, LibraryMessageType, LibraryNode, LibraryRecord, LibrarySettings, LibrarySnapshot, LibraryStatus,
   MessageAbout, RaftLibrary, RecoveredDisk,
@@ -59,7 +59,7 @@ export {
   type ChangeTeller, type CheckerName, type ClientsWatch, type Control, type CoverageWatch, defineSystem, type Difficulty, type FaultKind,
   type Inspection, type LeftOut, type Mutant, type Narrator, type Needs, type Parsed, type Problem, type Profile, type System,
   type SystemSwarm, type Variant, type WorldPace,
-} from './systems/system.ts';
+} from './system-interface/system.ts';
 
 // Client histories of any system, and their verification against a model.
 export type { History, Mention, Operation } from './history/judge/history.ts';
@@ -73,7 +73,7 @@ export { guessFormat, parseHistory } from './history/formats/formats.ts';
 export { historyLines } from './history/formats/json-writer.ts';
 
 // Controlling a simulator directly, and recording what happens.
-export { timeline, type TimelineOptions } from './report/timeline.ts';
+export { timeline, type TimelineOptions } from './report/runs/timeline.ts';
 export { drive } from './kernel/drive.ts';
 export type { Simulator } from './kernel/simulator.ts';
 export type { Turn } from './kernel/surface.ts';

@@ -4,7 +4,7 @@
  */
 import type { Observer } from '../../src/kernel/observer.ts';
 import type { NodeId } from '../../src/protocol.ts';
-import type { System } from '../../src/systems/system.ts';
+import type { System } from '../../src/system-interface/system.ts';
 
 /** Plain JSON. Older versions do not ask all of these questions. */
 export interface Answers {

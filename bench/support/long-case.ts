@@ -1,8 +1,8 @@
 /** Creates a case of any length, by repeating the faults of a seed. */
 import { present } from '../../src/base/assert.ts';
-import type { Case } from '../../src/run/case-type.ts';
-import { findProfile } from '../../src/run/profile.ts';
-import { drawCase } from '../../src/run/swarm.ts';
+import type { Case } from '../../src/run/cases/case-type.ts';
+import { findProfile } from '../../src/run/plans/profile.ts';
+import { drawCase } from '../../src/run/plans/swarm.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 
 /** The maximum number of faults in a case. */

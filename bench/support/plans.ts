@@ -4,8 +4,8 @@
  */
 import { at } from '../../src/base/assert.ts';
 import type { Fault, Latency } from '../../src/kernel/plan.ts';
-import type { Case } from '../../src/run/case-type.ts';
-import { drawCase } from '../../src/run/swarm.ts';
+import type { Case } from '../../src/run/cases/case-type.ts';
+import { drawCase } from '../../src/run/plans/swarm.ts';
 import { programVersion } from '../../src/run/version.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 

@@ -6,7 +6,7 @@ import { drive } from '../../src/kernel/drive.ts';
 import type { Moment, Observer } from '../../src/kernel/observer.ts';
 import { SeededChoices } from '../../src/kernel/seeded-choices.ts';
 import { Simulator } from '../../src/kernel/simulator.ts';
-import type { Case } from '../../src/run/case-type.ts';
+import type { Case } from '../../src/run/cases/case-type.ts';
 import { run } from '../../src/run/run.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 import { type Answers, recording, repeating } from './answers.ts';

@@ -3,8 +3,8 @@
  * `commands.ts`, so that the overview does not need to load their modules.
  */
 import type { ArgumentsCamelCase, Argv, InferredOptionTypes, Options, PositionalOptions } from 'yargs';
-import type { ExitCode } from './exit.ts';
-import { refuseMissingFiles } from './input-files.ts';
+import type { ExitCode } from '../io/exit.ts';
+import { refuseMissingFiles } from '../io/input-files.ts';
 
 export interface Heading {
   /** The command with its arguments in the notation of yargs, such as `replay [case]`. */

@@ -5,8 +5,8 @@
  */
 import module from 'node:module';
 import { programVersion } from '../run/version.ts';
-import { guardStreams } from './streams.ts';
-import { guardErrors } from './uncaught.ts';
+import { guardStreams } from './terminal/streams.ts';
+import { guardErrors } from '../loading/uncaught.ts';
 
 /** `enableCompileCache` is optional, because Node 20 does not have it. */
 const node: Pick<typeof module, 'createRequire'> & { readonly enableCompileCache?: () => unknown } = module;

@@ -5,12 +5,12 @@
 import yargs, { type Argv } from 'yargs';
 import { present } from '../base/assert.ts';
 import { printable } from '../base/printable.ts';
-import { suggestion } from '../systems/nearest.ts';
+import { suggestion } from '../system-interface/nearest.ts';
 import { programVersion } from '../run/version.ts';
 import type { Command } from './command.ts';
 import { COMMANDS, type Entry } from './commands.ts';
-import { CliError, EXIT, usageError } from './exit.ts';
-import { commandLine, programName } from './invocation.ts';
+import { CliError, EXIT, usageError } from '../io/exit.ts';
+import { commandLine, programName } from '../io/invocation.ts';
 
 /**
  * A shell uses this option to request completions. It is followed by the words of the command line, starting

@@ -4,9 +4,9 @@
  */
 import type { Latency, Ppm, WorkloadSettings } from '../kernel/plan.ts';
 import type { Micros, NodeId } from '../protocol.ts';
-import type { Case } from '../run/case-type.ts';
-import { caseOf } from '../run/swarm.ts';
-import { defaultSettings, type RaftSettings } from '../systems/raft/node/settings.ts';
+import type { Case } from '../run/cases/case-type.ts';
+import { caseOf } from '../run/plans/swarm.ts';
+import { defaultSettings, type RaftSettings } from '../consensus/log/settings.ts';
 
 export interface ExperimentWorld
   extends Pick<RaftSettings, 'heartbeatUs' | 'electionTimeoutMinUs' | 'electionTimeoutMaxUs'> {

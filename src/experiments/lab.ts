@@ -7,7 +7,7 @@ import { drive } from '../kernel/drive.ts';
 import type { Observer } from '../kernel/observer.ts';
 import type { FaultAction } from '../kernel/plan.ts';
 import type { Micros, NodeId } from '../protocol.ts';
-import type { Case } from '../run/case-type.ts';
+import type { Case } from '../run/cases/case-type.ts';
 import { makeChoices, prepare, type Running, type Watcher } from '../run/run.ts';
 import type { Raft, RaftState, Term } from '../systems/raft/node/state.ts';
 import { raftSystem } from '../systems/raft/system.ts';

@@ -1,6 +1,6 @@
 /**
  * Records what happened in a run, event by event, as data. If there are too many events, the oldest ones are
- * dropped, because the end of a run matters most. `report/timeline.ts` describes the events in words.
+ * dropped, because the end of a run matters most. `report/runs/timeline.ts` describes the events in words.
  */
 import type { Answer, Effect, Micros, NodeEvent, NodeId, RequestId } from '../protocol.ts';
 import type { CrashDamage, DiskFailure, LossReason, Moment, Observer } from './observer.ts';

@@ -1,8 +1,8 @@
 /** Prints the results of `check-adapter`. */
 import { printable } from '../base/printable.ts';
 import type { AdapterCheck } from '../debug/adapter/adapter-checks.ts';
-import type { Paint } from './paint.ts';
-import { indented } from './wrap.ts';
+import type { Paint } from './terminal/paint.ts';
+import { indented } from './terminal/wrap.ts';
 
 /** The result of one check. `replay` returns the command that shows a seed of a profile. */
 export function adapterCheckText(

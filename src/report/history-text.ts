@@ -4,9 +4,9 @@
  */
 import { printable } from '../base/printable.ts';
 import type { HistoryResult, ShownAnomaly, ShownCounterexample, ShownOperation, Span } from '../history/verdicts/verdict.ts';
-import type { Paint } from './paint.ts';
-import { counted, grouped, table } from './table.ts';
-import { indented } from './wrap.ts';
+import type { Paint } from './terminal/paint.ts';
+import { counted, grouped, table } from './terminal/table.ts';
+import { indented } from './terminal/wrap.ts';
 
 export interface JudgedFile {
   readonly result: HistoryResult;

@@ -6,7 +6,7 @@
 import { hashText, hashWords } from '../base/digest.ts';
 import type { Moment, Observer } from '../kernel/observer.ts';
 import type { Effect, Micros, NodeEvent, NodeId } from '../protocol.ts';
-import type { Narrator } from '../systems/system.ts';
+import type { Narrator } from '../system-interface/system.ts';
 import type { Outcome } from './run.ts';
 
 /** The number of events that are described. Later events have only a hash. */

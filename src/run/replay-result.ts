@@ -2,7 +2,7 @@
  * The results of replays as plain JSON, for one case and for a folder of cases. `replay --json` prints them.
  */
 import type { Violation } from '../facts/checker.ts';
-import type { Case } from './case-type.ts';
+import type { Case } from './cases/case-type.ts';
 import type { Difference } from './event-log.ts';
 import type { Outcome } from './run.ts';
 import type { NodeStateText } from './state-at.ts';

@@ -14,9 +14,9 @@ import type { Plan } from '../kernel/plan.ts';
 import { SeededChoices } from '../kernel/seeded-choices.ts';
 import { Simulator } from '../kernel/simulator.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
-import type { Inspection, System } from '../systems/system.ts';
-import { findVariant } from '../systems/variants.ts';
-import type { Case, ChoiceTable, StopAt } from './case-type.ts';
+import type { Inspection, System } from '../system-interface/system.ts';
+import { findVariant } from '../system-interface/variants.ts';
+import type { Case, ChoiceTable, StopAt } from './cases/case-type.ts';
 import { reaches } from './kills.ts';
 import { EndlessLoop, withinTimeLimit } from './time-limit.ts';
 

@@ -1,7 +1,7 @@
 /** Describes the state of every node after a given event (`replay --at`). */
 import type { Moment, Observer } from '../kernel/observer.ts';
 import type { NodeId } from '../protocol.ts';
-import type { Narrator } from '../systems/system.ts';
+import type { Narrator } from '../system-interface/system.ts';
 
 /** The state of one node, in words. */
 export interface NodeStateText {

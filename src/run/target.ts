@@ -1,7 +1,7 @@
 /** Selects the violation of a run that a command works on: the one to shrink, to explain or to bisect. */
 import type { Violation } from '../facts/checker.ts';
-import type { System } from '../systems/system.ts';
-import type { Case, StopAt } from './case-type.ts';
+import type { System } from '../system-interface/system.ts';
+import type { Case, StopAt } from './cases/case-type.ts';
 import { reaches } from './kills.ts';
 import { type Outcome, run } from './run.ts';
 

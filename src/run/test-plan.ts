@@ -5,14 +5,14 @@
 import { assert, AssertionError } from '../base/assert.ts';
 import type { Plan } from '../kernel/plan.ts';
 import { findSystem, systems } from '../systems/registry.ts';
-import type { System } from '../systems/system.ts';
-import { findVariant, variantsOf } from '../systems/variants.ts';
-import { parseCase } from './case.ts';
-import type { Case, ChoiceTable, StopAt } from './case-type.ts';
-import type { ParsedCase } from './check-case.ts';
-import { suggestion } from '../systems/nearest.ts';
+import type { System } from '../system-interface/system.ts';
+import { findVariant, variantsOf } from '../system-interface/variants.ts';
+import { parseCase } from './cases/case.ts';
+import type { Case, ChoiceTable, StopAt } from './cases/case-type.ts';
+import type { ParsedCase } from './cases/check-case.ts';
+import { suggestion } from '../system-interface/nearest.ts';
 import { type Outcome, run } from './run.ts';
-import { caseOf, UNDECIDED } from './swarm.ts';
+import { caseOf, UNDECIDED } from './plans/swarm.ts';
 
 export interface TestPlan extends Plan {
   /** Absent if every decision is drawn from the seed of the plan. */

@@ -1,6 +1,6 @@
 /** Checks that a run is deterministic: runs a case twice and compares the two runs event by event. */
-import type { System } from '../systems/system.ts';
-import type { Case } from './case-type.ts';
+import type { System } from '../system-interface/system.ts';
+import type { Case } from './cases/case-type.ts';
 import { type Difference, EventLog } from './event-log.ts';
 import { type Outcome, run } from './run.ts';
 

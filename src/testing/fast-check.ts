@@ -7,18 +7,18 @@ import { Arbitrary, type Random, Stream, toStringMethod, Value } from 'fast-chec
 import { assert } from '../base/assert.ts';
 import { type Place, simpler, START } from '../debug/shrink/one-by-one.ts';
 import { shrinkCase } from '../debug/shrink/shrink-case.ts';
-import { formatCase } from '../run/case.ts';
-import { LIMITS } from '../run/case-schema.ts';
-import type { StopAt } from '../run/case-type.ts';
-import type { Case } from '../run/case-type.ts';
-import { suggestion } from '../systems/nearest.ts';
-import { findProfile } from '../run/profile.ts';
+import { formatCase } from '../run/cases/case.ts';
+import { LIMITS } from '../run/cases/case-schema.ts';
+import type { StopAt } from '../run/cases/case-type.ts';
+import type { Case } from '../run/cases/case-type.ts';
+import { suggestion } from '../system-interface/nearest.ts';
+import { findProfile } from '../run/plans/profile.ts';
 import { run } from '../run/run.ts';
-import { drawPlan, type SwarmOptions } from '../run/swarm.ts';
+import { drawPlan, type SwarmOptions } from '../run/plans/swarm.ts';
 import { meant } from '../run/target.ts';
 import { checkMutant, parseSubject, planCase, planOf, TEST_STOP_AT, type TestPlan } from '../run/test-plan.ts';
 import { raftSystem } from '../systems/raft/system.ts';
-import type { Profile, System } from '../systems/system.ts';
+import type { Profile, System } from '../system-interface/system.ts';
 
 export interface PlanOptions {
   /** The system under test. Default: Raft. */

@@ -3,11 +3,11 @@
  * `plan()` of `whitewater/fast-check` generated, or a saved case.
  */
 import { expect } from 'vitest';
-import { writeWhole } from '../cli/whole-file.ts';
-import { fallenText, survivedText } from '../report/survival-text.ts';
-import { formatCase } from '../run/case.ts';
-import { expecting } from '../run/expecting.ts';
-import { problemText } from '../run/problems.ts';
+import { writeWhole } from '../io/whole-file.ts';
+import { fallenText, survivedText } from '../report/runs/survival-text.ts';
+import { formatCase } from '../run/cases/case.ts';
+import { expecting } from '../run/cases/expecting.ts';
+import { problemText } from '../run/cases/problems.ts';
 import { run } from '../run/run.ts';
 import { parseSubject, type RunOptions } from '../run/test-plan.ts';
 import { findSystem } from '../systems/registry.ts';

@@ -2,7 +2,7 @@
 
 import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CampaignRecord } from '../../src/campaign/record.ts';
+import type { CampaignRecord } from '../../src/campaign/results/record.ts';
 import { type Ended, folder, whitewater } from './program.ts';
 
 export const FEW_SEEDS = ['campaign', '--break', 'commit-prior-term', '--seeds', '3', '--shrink-attempts', '0'] as const;

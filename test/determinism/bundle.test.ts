@@ -8,7 +8,7 @@ import { build, type Plugin } from 'esbuild';
 import { expect, onTestFinished, test } from 'vitest';
 import type * as Package from '../../src/index.ts';
 import { run } from '../../src/run/run.ts';
-import { drawCase } from '../../src/run/swarm.ts';
+import { drawCase } from '../../src/run/plans/swarm.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 
 interface Script {
@@ -56,7 +56,7 @@ test('loops and assertions behave as before when their bytecode is made small', 
     const input = outputFiles.map(({ text }) => text).join('');
     return { input, output: execFileSync(process.execPath, ['--input-type=module'], { input, encoding: 'utf8', env: {} }) };
   };
-  const [plain, small] = [await bundle(), await bundle(smallBytecode([entry], resolve('tsconfig.base.json')))];
+  const [plain, small] = [await bundle(), await bundle(smallBytecode([entry], resolve('config/tsconfig.base.json')))];
   for (const text of ['index$', 'assert(false']) {
     expect([text, plain.input.includes(text), small.input.includes(text)]).toEqual([text, false, true]);
   }

@@ -6,10 +6,10 @@ import { at } from '../../src/base/assert.ts';
 import type { Fault } from '../../src/kernel/plan.ts';
 import type { Protocol } from '../../src/protocol.ts';
 import { type Outcome, run } from '../../src/run/run.ts';
-import { drawCase } from '../../src/run/swarm.ts';
-import { memberAt } from '../../src/systems/parse.ts';
+import { drawCase } from '../../src/run/plans/swarm.ts';
+import { memberAt } from '../../src/system-interface/parse.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
-import type { System } from '../../src/systems/system.ts';
+import type { System } from '../../src/system-interface/system.ts';
 
 const calm = at(raftSystem.profiles, 1);
 

@@ -4,7 +4,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { assert } from '../../src/base/assert.ts';
-import { formatCase, parseCase } from '../../src/run/case.ts';
+import { formatCase, parseCase } from '../../src/run/cases/case.ts';
 import { run } from '../../src/run/run.ts';
 import { registerSystem } from '../../src/systems/register/system.ts';
 import { goldenLine } from '../support/golden.ts';

@@ -3,7 +3,7 @@
 
 import { expect, test } from 'vitest';
 import { at } from '../../src/base/assert.ts';
-import { drawCase } from '../../src/run/swarm.ts';
+import { drawCase } from '../../src/run/plans/swarm.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 import { workPerEvent } from '../support/work.ts';
 

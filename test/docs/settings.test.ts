@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { planParts } from '../../src/cli/value-texts.ts';
-import { planValues } from '../../src/run/plan-values.ts';
-import { defaultSettings, settingRanges } from '../../src/systems/raft/node/settings.ts';
+import { planParts } from '../../src/cli/options/value-texts.ts';
+import { planValues } from '../../src/run/plans/plan-values.ts';
+import { defaultSettings, settingRanges } from '../../src/consensus/log/settings.ts';
 
 /** The cells of each row whose first cell is a name. */
 const rows = readFileSync(new URL('../../docs/settings.md', import.meta.url), 'utf8').split('\n')

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { system } from '../../examples/counter.ts';
 import { assert } from '../../src/base/assert.ts';
 import { type Outcome, run } from '../../src/run/run.ts';
-import { drawCase } from '../../src/run/swarm.ts';
+import { drawCase } from '../../src/run/plans/swarm.ts';
 
 const SEEDS = Array.from({ length: 60 }, (_, i) => i + 1);
 

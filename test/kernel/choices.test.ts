@@ -15,7 +15,7 @@ import { drive } from '../../src/kernel/drive.ts';
 import { recordedChoices, scriptedChoices } from '../../src/kernel/named-choices.ts';
 import type { Json, Latency } from '../../src/kernel/plan.ts';
 import { SeededChoices } from '../../src/kernel/seeded-choices.ts';
-import type { Case } from '../../src/run/case-type.ts';
+import type { Case } from '../../src/run/cases/case-type.ts';
 import { makeChoices, run } from '../../src/run/run.ts';
 import { registerSystem } from '../../src/systems/register/system.ts';
 import { setUp, timeOf } from '../support/puppet.ts';

@@ -2,7 +2,7 @@
 import { indexRun } from '../../src/page/model/run-index.ts';
 import type { StagedRun } from '../../src/page/state/page-state.ts';
 import { recordRun } from '../../src/report/recording/record-run.ts';
-import type { Case } from '../../src/run/case-type.ts';
+import type { Case } from '../../src/run/cases/case-type.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 import { failingRun, passingRun } from '../support/recorded.ts';
 

@@ -2,7 +2,7 @@
 // sentence about terms and elections that a single node can keep or break.
 import { describe, expect, test } from 'vitest';
 import type { Message } from '../../src/systems/raft/node/messages.ts';
-import { defaultSettings } from '../../src/systems/raft/node/settings.ts';
+import { defaultSettings } from '../../src/consensus/log/settings.ts';
 import { appendEntries, leader, matched, mismatched, requestVote, TestNode } from '../support/raft-node.ts';
 
 const granted = (term: number): Message => ({ type: 'requestVoteReply', term, voteGranted: true });

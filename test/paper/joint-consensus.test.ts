@@ -2,7 +2,7 @@
 // say.
 import { expect, test } from 'vitest';
 import { changeVoters } from '../../src/debug/scenario/commands.ts';
-import type { Configuration } from '../../src/systems/raft/node/configuration.ts';
+import type { Configuration } from '../../src/consensus/log/configuration.ts';
 import type { Message } from '../../src/systems/raft/node/messages.ts';
 import { rules } from '../../src/systems/raft/node/rules.ts';
 import {

@@ -5,7 +5,7 @@ import { parseHistory } from '../../src/history/formats/formats.ts';
 import { valueModel } from '../../src/history/judge/models.ts';
 import { type HistoryResult, shownOperation, spansOf } from '../../src/history/verdicts/verdict.ts';
 import { historyText, type JudgedFile } from '../../src/report/history-text.ts';
-import { PLAIN } from '../../src/report/paint.ts';
+import { PLAIN } from '../../src/report/terminal/paint.ts';
 
 const OK: HistoryResult = {
   file: 'h.log', verdict: 'ok', operations: 1234, judged: 1234, wallSeconds: 0.0123, counterexample: null, unknown: null,

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { system as counter } from '../../examples/counter.ts';
 import { present } from '../../src/base/assert.ts';
-import type { ChoiceTable } from '../../src/run/case-type.ts';
-import { findProfile } from '../../src/run/profile.ts';
+import type { ChoiceTable } from '../../src/run/cases/case-type.ts';
+import { findProfile } from '../../src/run/plans/profile.ts';
 import { run } from '../../src/run/run.ts';
-import { drawCase, drawPlan } from '../../src/run/swarm.ts';
+import { drawCase, drawPlan } from '../../src/run/plans/swarm.ts';
 import { planCase, planOf, runPlan } from '../../src/run/test-plan.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 

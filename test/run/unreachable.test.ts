@@ -2,10 +2,10 @@
 
 import { describe, expect, test } from 'vitest';
 import { whyUnreachable } from '../../src/run/unreachable.ts';
-import { raftProfiles } from '../../src/systems/raft/profiles.ts';
+import { raftProfiles } from '../../src/consensus/plans/profiles.ts';
 import { raftMutants } from '../../src/systems/raft/raft-mutants.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
-import type { Profile } from '../../src/systems/system.ts';
+import type { Profile } from '../../src/system-interface/system.ts';
 
 const profile: Profile = { name: 'p', description: '', sizes: [3, 5], faults: ['crash'], always: ['loss'], features: ['reads'], chaos: [1, 2] };
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { shrinkCase } from '../../src/debug/shrink/shrink-case.ts';
-import { findProfile } from '../../src/run/profile.ts';
-import { drawCase } from '../../src/run/swarm.ts';
+import { findProfile } from '../../src/run/plans/profile.ts';
+import { drawCase } from '../../src/run/plans/swarm.ts';
 import { findTarget } from '../../src/run/target.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 

@@ -5,8 +5,8 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { ScenarioResult } from '../../src/debug/scenario/result.ts';
 import { playScenario, type Scenario } from '../../src/debug/scenario/scenario.ts';
-import { scenarioSource } from '../../src/report/scenario-source.ts';
-import type { Case } from '../../src/run/case-type.ts';
+import { scenarioSource } from '../../src/report/source/scenario-source.ts';
+import type { Case } from '../../src/run/cases/case-type.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 import { playSource } from './played-source.ts';
 

@@ -1,8 +1,8 @@
 // The record of a small campaign that found something, and the same with names that are markup.
 
-import { CampaignFold } from '../../src/campaign/fold.ts';
-import type { CampaignRecord } from '../../src/campaign/record.ts';
-import { summarise } from '../../src/campaign/summary.ts';
+import { CampaignFold } from '../../src/campaign/results/fold.ts';
+import type { CampaignRecord } from '../../src/campaign/results/record.ts';
+import { summarise } from '../../src/campaign/results/summary.ts';
 import type { Outcome } from '../../src/run/run.ts';
 
 export const HOSTILE = '</script><img src=x onerror="alert(1)">]]>%0A::error::\n::error::\r\u0000\u001b[31m\'&';

@@ -1,7 +1,7 @@
 /** Commands on few keys and values, so that they meet. */
 import fc from 'fast-check';
-import type { Command, Operation } from '../../src/systems/raft/node/command.ts';
-import type { Value } from '../../src/systems/raft/node/value.ts';
+import type { Command, Operation } from '../../src/consensus/log/command.ts';
+import type { Value } from '../../src/consensus/log/value.ts';
 
 const key = fc.constantFrom('x', 'y', '__proto__', '');
 const value: fc.Arbitrary<Value> = fc.constantFrom<Value[]>(0, 1, -1, 2 ** 32, 0.5, '', '0', '1', 'a', 'ab');

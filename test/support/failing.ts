@@ -1,11 +1,11 @@
 // The first seed whose run on a mutant comes to harm: what somebody would want to have shrunk.
 
 import { present } from '../../src/base/assert.ts';
-import { findProfile } from '../../src/run/profile.ts';
-import { drawCase } from '../../src/run/swarm.ts';
+import { findProfile } from '../../src/run/plans/profile.ts';
+import { drawCase } from '../../src/run/plans/swarm.ts';
 import { findTarget, type ViolatingRun } from '../../src/run/target.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
-import { findVariant } from '../../src/systems/variants.ts';
+import { findVariant } from '../../src/system-interface/variants.ts';
 
 /** Looks from seed `from` on, in the profile in which the mutant shows best. */
 export function firstHarm(mutant: string, from = 0): ViolatingRun {

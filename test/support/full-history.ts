@@ -3,7 +3,7 @@
  * at equal indexes, no operation of a session twice, and no read that misses what was committed before it was asked for.
  */
 import type { Answer, NodeId, RequestId } from '../../src/protocol.ts';
-import type { Request, Result } from '../../src/systems/raft/node/command.ts';
+import type { Request, Result } from '../../src/consensus/log/command.ts';
 import type { TestNode } from './raft-node.ts';
 
 export class FullHistory {

@@ -2,8 +2,8 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { loadJavaScript } from '../../src/foreign/javascript/load-javascript.ts';
-import type { Program } from '../../src/programs/program.ts';
+import { loadJavaScript } from '../../src/runtimes/javascript/load-javascript.ts';
+import type { Program } from '../../src/runtimes/program.ts';
 import { folder } from './folder.ts';
 import { runProgram, TestMachine } from './virtual-machine.ts';
 

@@ -3,14 +3,14 @@
  */
 import { assert, at, present } from '../../src/base/assert.ts';
 import type { Answer, NodeId, RequestId } from '../../src/protocol.ts';
-import type { Command, ReadWay, Request, Result } from '../../src/systems/raft/node/command.ts';
-import type { Configuration } from '../../src/systems/raft/node/configuration.ts';
-import { createEntry, type Entry } from '../../src/systems/raft/node/entry.ts';
+import type { Command, ReadWay, Request, Result } from '../../src/consensus/log/command.ts';
+import type { Configuration } from '../../src/consensus/log/configuration.ts';
+import { createEntry, type Entry } from '../../src/consensus/log/entry.ts';
 import type { JournalRecord } from '../../src/systems/raft/node/journal.ts';
 import type { AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, Message } from '../../src/systems/raft/node/messages.ts';
 import { rules } from '../../src/systems/raft/node/rules.ts';
-import { defaultSettings } from '../../src/systems/raft/node/settings.ts';
-import type { Piece, Snapshot } from '../../src/systems/raft/node/snapshot.ts';
+import { defaultSettings } from '../../src/consensus/log/settings.ts';
+import type { Piece, Snapshot } from '../../src/consensus/log/snapshot.ts';
 import type { LogIndex, Term } from '../../src/systems/raft/node/state.ts';
 import { StateMachine } from '../../src/systems/raft/node/state-machine.ts';
 import { deepFreeze, deliverAll, leader, matched, type NodeOptions, TestNode } from './raft-node.ts';

@@ -5,15 +5,15 @@
  */
 import { assert, present } from '../../src/base/assert.ts';
 import type { Answer, Effect, NodeEvent, NodeId, Protocol, RequestId } from '../../src/protocol.ts';
-import type { Result } from '../../src/systems/raft/node/command.ts';
-import { createEntry, type Entry } from '../../src/systems/raft/node/entry.ts';
+import type { Result } from '../../src/consensus/log/command.ts';
+import { createEntry, type Entry } from '../../src/consensus/log/entry.ts';
 import type { JournalRecord } from '../../src/systems/raft/node/journal.ts';
 import type {
   AppendEntries, AppendEntriesReply, Message, RequestPreVote, RequestPreVoteReply, RequestVote,
 } from '../../src/systems/raft/node/messages.ts';
 import { createRaft } from '../../src/systems/raft/node/node.ts';
 import { rules, type Rules } from '../../src/systems/raft/node/rules.ts';
-import { defaultSettings, type RaftSettings } from '../../src/systems/raft/node/settings.ts';
+import { defaultSettings, type RaftSettings } from '../../src/consensus/log/settings.ts';
 import type { LogIndex, Progress, Raft, RaftState, Signal, Term } from '../../src/systems/raft/node/state.ts';
 
 export interface Sent {

@@ -1,9 +1,9 @@
 /** Cases whose recordings have something to show. */
 import { present } from '../../src/base/assert.ts';
-import type { Case } from '../../src/run/case-type.ts';
-import { findProfile } from '../../src/run/profile.ts';
+import type { Case } from '../../src/run/cases/case-type.ts';
+import { findProfile } from '../../src/run/plans/profile.ts';
 import { type Outcome, run } from '../../src/run/run.ts';
-import { drawCase } from '../../src/run/swarm.ts';
+import { drawCase } from '../../src/run/plans/swarm.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 
 export function raftSeed(profile: string, seed: number, mutant?: string): Case {

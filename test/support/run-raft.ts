@@ -13,10 +13,10 @@ import type { ClientScript } from '../../src/kernel/workload.ts';
 import type { Protocol } from '../../src/protocol.ts';
 import { createRaft } from '../../src/systems/raft/node/node.ts';
 import { rules } from '../../src/systems/raft/node/rules.ts';
-import { defaultSettings } from '../../src/systems/raft/node/settings.ts';
+import { defaultSettings } from '../../src/consensus/log/settings.ts';
 import type { Raft } from '../../src/systems/raft/node/state.ts';
 import { raftContract } from '../../src/systems/raft/raft-contract.ts';
-import type { Inspection } from '../../src/systems/system.ts';
+import type { Inspection } from '../../src/system-interface/system.ts';
 
 const CHAOS_US = 4_000_000;
 

@@ -1,9 +1,9 @@
 // A failing case as a campaign saves it, made without a campaign: of a short run, so that tests can replay it often.
 
 import { present } from '../../src/base/assert.ts';
-import { formatCase } from '../../src/run/case.ts';
+import { formatCase } from '../../src/run/cases/case.ts';
 import { run } from '../../src/run/run.ts';
-import { drawCase } from '../../src/run/swarm.ts';
+import { drawCase } from '../../src/run/plans/swarm.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 
 export const MUTANT = 'no-uptodate';

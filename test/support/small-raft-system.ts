@@ -2,8 +2,8 @@
 
 import type { NodeContract } from '../../src/facts/contract.ts';
 import type { NodeEvent } from '../../src/protocol.ts';
-import { type ConsensusSystem, defineConsensusSystem } from '../../src/systems/consensus/define.ts';
-import type { System } from '../../src/systems/system.ts';
+import { type ConsensusSystem, defineConsensusSystem } from '../../src/consensus/define.ts';
+import type { System } from '../../src/system-interface/system.ts';
 import { type Command, type Message, type Small, smallContract, smallRaft } from './small-raft.ts';
 
 const say = (command: Command | null): string =>

@@ -7,7 +7,7 @@ import { FactStream } from '../../src/facts/fact-stream.ts';
 import { Facts } from '../../src/facts/facts.ts';
 import type { Observer } from '../../src/kernel/observer.ts';
 import type { Effect } from '../../src/protocol.ts';
-import type { Case } from '../../src/run/case-type.ts';
+import type { Case } from '../../src/run/cases/case-type.ts';
 import { run } from '../../src/run/run.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 

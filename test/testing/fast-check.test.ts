@@ -4,14 +4,14 @@ import { system as counter } from '../../examples/counter.ts';
 import { present } from '../../src/base/assert.ts';
 import { sizeOf } from '../../src/debug/shrink/measure.ts';
 import { shrinkCase } from '../../src/debug/shrink/shrink-case.ts';
-import { parseCase } from '../../src/run/case.ts';
-import { findProfile } from '../../src/run/profile.ts';
+import { parseCase } from '../../src/run/cases/case.ts';
+import { findProfile } from '../../src/run/plans/profile.ts';
 import { run } from '../../src/run/run.ts';
-import { drawPlan } from '../../src/run/swarm.ts';
+import { drawPlan } from '../../src/run/plans/swarm.ts';
 import { meant } from '../../src/run/target.ts';
 import { planCase, runPlan, type TestPlan } from '../../src/run/test-plan.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
-import type { System } from '../../src/systems/system.ts';
+import type { System } from '../../src/system-interface/system.ts';
 import { plan, type PlanOptions } from '../../src/testing/fast-check.ts';
 
 const BROKEN: PlanOptions = { profile: 'crashes', mutant: 'vote-not-persisted' };

@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { system as counter } from '../../examples/counter.ts';
 import { present } from '../../src/base/assert.ts';
-import { parseCase } from '../../src/run/case.ts';
-import { findProfile } from '../../src/run/profile.ts';
+import { parseCase } from '../../src/run/cases/case.ts';
+import { findProfile } from '../../src/run/plans/profile.ts';
 import { compare } from '../../src/run/replay-result.ts';
 import { run } from '../../src/run/run.ts';
-import { drawPlan } from '../../src/run/swarm.ts';
+import { drawPlan } from '../../src/run/plans/swarm.ts';
 import { planCase, type TestPlan } from '../../src/run/test-plan.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
-import type { System } from '../../src/systems/system.ts';
+import type { System } from '../../src/system-interface/system.ts';
 import '../../src/testing/vitest.ts';
 import { DOUBLE_VOTE, failingSeed } from '../support/failing-cases.ts';
 

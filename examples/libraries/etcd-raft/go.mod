@@ -8,4 +8,4 @@ require (
 	whitewater v0.0.0
 )
 
-replace whitewater => ../../../src/foreign/adapters/go
+replace whitewater => ../../../sdk/go

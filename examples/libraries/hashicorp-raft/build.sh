@@ -18,7 +18,7 @@ esac
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cp go.mod go.sum "$folder"
-go mod edit -replace "whitewater=$PWD/../../../src/foreign/adapters/go" "$folder/go.mod"
+go mod edit -replace "whitewater=$PWD/../../../sdk/go" "$folder/go.mod"
 export GOFLAGS="-mod=mod -modfile=$folder/go.mod"
 go get "github.com/hashicorp/raft@$version"
 # Up to v1.7.1, the library needs a version of go-metrics that lacks a constant for this target.

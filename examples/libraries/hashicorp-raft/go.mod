@@ -20,4 +20,4 @@ require (
 	golang.org/x/sys v0.13.0 // indirect
 )
 
-replace whitewater => ../../../src/foreign/adapters/go
+replace whitewater => ../../../sdk/go

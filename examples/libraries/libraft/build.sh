@@ -5,7 +5,7 @@
 set -e
 here=$(cd "$(dirname "$0")" && pwd)
 compile() {
-  cc -std=gnu11 -O2 -g -fPIC -shared -Wall -Wextra "-I$here/../../../src/foreign/adapters/c" "$@"
+  cc -std=gnu11 -O2 -g -fPIC -shared -Wall -Wextra "-I$here/../../../sdk/c" "$@"
 }
 
 if [ $# -gt 0 ]; then
@@ -22,7 +22,7 @@ if [ $# -gt 0 ]; then
     stub=$(mktemp -d)
     trap 'rm -rf "$stub"' EXIT
     touch "$stub/uv.h"
-    clang --target=wasm32-wasi -mexec-model=reactor -std=gnu11 -O2 -w "-I$stub" "-I$here/../../../src/foreign/adapters/c" \
+    clang --target=wasm32-wasi -mexec-model=reactor -std=gnu11 -O2 -w "-I$stub" "-I$here/../../../sdk/c" \
       -D_GNU_SOURCE -DIN_DQLITE -DSYS_gettid=0 '-Dsyscall(number)=0' -D_WASI_EMULATED_GETPID -Isrc -Iinclude \
       -o "$here/libraft-$(basename "$source").wasm" "$here/adapter.c" $files src/lib/sm.c src/tracing.c -lwasi-emulated-getpid
   else

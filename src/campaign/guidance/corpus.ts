@@ -6,7 +6,7 @@
 import { at, present } from '../../base/assert.ts';
 import type { Stream } from '../../base/random.ts';
 import type { Plan } from '../../kernel/plan.ts';
-import type { Coverage } from '../coverage.ts';
+import type { Coverage } from '../results/coverage.ts';
 
 /** The maximum number of plans. */
 export const MOST_PLANS = 512;

@@ -8,7 +8,7 @@ import type { Stream } from '../../base/random.ts';
 import { typeOf } from '../../kernel/faults/fault-types.ts';
 import type { Fault, Target, When } from '../../kernel/plan.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
-import { retarget } from '../../run/fault-targets.ts';
+import { retarget } from '../../run/plans/fault-targets.ts';
 
 export type FaultGroup = readonly Fault[];
 

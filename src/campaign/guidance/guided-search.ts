@@ -7,12 +7,12 @@
 import { assert } from '../../base/assert.ts';
 import { Stream } from '../../base/random.ts';
 import type { Plan } from '../../kernel/plan.ts';
-import type { StopAt } from '../../run/case-type.ts';
+import type { StopAt } from '../../run/cases/case-type.ts';
 import { reaches } from '../../run/kills.ts';
-import { drawPlan, fixPlan, type SwarmOptions } from '../../run/swarm.ts';
-import type { Profile, System, SystemSwarm } from '../../systems/system.ts';
-import type { Coverage } from '../coverage.ts';
-import type { SeedResult } from '../fold.ts';
+import { drawPlan, fixPlan, type SwarmOptions } from '../../run/plans/swarm.ts';
+import type { Profile, System, SystemSwarm } from '../../system-interface/system.ts';
+import type { Coverage } from '../results/coverage.ts';
+import type { SeedResult } from '../results/fold.ts';
 import { Corpus, type KeptPlan } from './corpus.ts';
 import { mutatePlan } from './mutate-plan.ts';
 

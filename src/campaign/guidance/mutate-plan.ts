@@ -7,7 +7,7 @@
 import { at } from '../../base/assert.ts';
 import type { Stream } from '../../base/random.ts';
 import type { Json, Plan } from '../../kernel/plan.ts';
-import type { System, SystemSwarm } from '../../systems/system.ts';
+import type { System, SystemSwarm } from '../../system-interface/system.ts';
 import {
   type FaultGroup, fitted, recounted, retargeted, shifted, sortFaults, stretched,
 } from './fault-groups.ts';

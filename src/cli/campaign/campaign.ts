@@ -3,19 +3,19 @@
  * what it finds. `--resume` continues a campaign that was interrupted or killed.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { type ExitCode, usageError } from '../exit.ts';
-import { commandLine, shown } from '../invocation.ts';
-import type { Output } from '../output.ts';
-import type { StoredSettings } from '../store/settings.ts';
-import { loadSqlite } from '../store/sqlite.ts';
-import { Store } from '../store/store.ts';
-import type { CampaignRow } from '../store/stored-campaign.ts';
-import { knownSystems } from '../systems.ts';
-import { conduct, type Prepared, type PreparedInStore } from './conduct.ts';
-import { requestOf } from './kept-request.ts';
-import { checkFolder } from './leave-record.ts';
-import { newSubject, settingsOf, subjectOf, whatChanged } from './prepare.ts';
-import type { CampaignRequest, Place } from './request.ts';
+import { type ExitCode, usageError } from '../../io/exit.ts';
+import { commandLine, shown } from '../../io/invocation.ts';
+import type { Output } from '../terminal/output.ts';
+import type { StoredSettings } from '../../campaign/store/settings.ts';
+import { loadSqlite } from '../../campaign/store/sqlite.ts';
+import { Store } from '../../campaign/store/store.ts';
+import type { CampaignRow } from '../../campaign/store/stored-campaign.ts';
+import { knownSystems } from '../../loading/systems.ts';
+import { conduct, type Prepared, type PreparedInStore } from '../../campaign/engine/conduct.ts';
+import { requestOf } from '../../campaign/engine/kept-request.ts';
+import { checkFolder } from '../../campaign/engine/leave-record.ts';
+import { newSubject, settingsOf, subjectOf, whatChanged } from '../../campaign/engine/prepare.ts';
+import type { CampaignRequest, Place } from '../../campaign/engine/request.ts';
 import { tellResult } from './tell.ts';
 
 export async function campaign(request: CampaignRequest, output: Output): Promise<ExitCode> {

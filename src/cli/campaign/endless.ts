@@ -4,17 +4,17 @@
  * treat this violation as known.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type ListedCampaign, roundText } from '../../report/campaigns-text.ts';
-import { EXIT, type ExitCode } from '../exit.ts';
-import { startHeartbeat } from '../heartbeat.ts';
-import { handleInterrupt } from '../interrupt.ts';
-import type { Output } from '../output.ts';
-import { spanText } from '../progress.ts';
-import type { Series } from '../store/series.ts';
-import { Store } from '../store/store.ts';
-import { conduct, type Finished } from './conduct.ts';
-import { newSubject } from './prepare.ts';
-import type { CampaignRequest } from './request.ts';
+import { type ListedCampaign, roundText } from '../../report/campaigns/campaigns-text.ts';
+import { EXIT, type ExitCode } from '../../io/exit.ts';
+import { startHeartbeat } from '../terminal/heartbeat.ts';
+import { handleInterrupt } from '../terminal/interrupt.ts';
+import type { Output } from '../terminal/output.ts';
+import { spanText } from '../terminal/progress.ts';
+import type { Series } from '../../campaign/store/series.ts';
+import { Store } from '../../campaign/store/store.ts';
+import { conduct, type Finished } from '../../campaign/engine/conduct.ts';
+import { newSubject } from '../../campaign/engine/prepare.ts';
+import type { CampaignRequest } from '../../campaign/engine/request.ts';
 import { Rounds } from './rounds.ts';
 import { listed } from './stored.ts';
 import { tellResult } from './tell.ts';

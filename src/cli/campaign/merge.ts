@@ -5,19 +5,19 @@
 import { copyFileSync, existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { printable } from '../../base/printable.ts';
-import { CampaignFold } from '../../campaign/fold.ts';
-import { CliError, type ExitCode, failure, reasonOf, usageError } from '../exit.ts';
-import type { Output } from '../output.ts';
-import type { StoredSettings } from '../store/settings.ts';
-import { Store } from '../store/store.ts';
-import type { CampaignRow, StoredCampaign, StoredShrunk } from '../store/stored-campaign.ts';
-import { makeFolder } from '../whole-file.ts';
+import { CampaignFold } from '../../campaign/results/fold.ts';
+import { CliError, type ExitCode, failure, reasonOf, usageError } from '../../io/exit.ts';
+import type { Output } from '../terminal/output.ts';
+import type { StoredSettings } from '../../campaign/store/settings.ts';
+import { Store } from '../../campaign/store/store.ts';
+import type { CampaignRow, StoredCampaign, StoredShrunk } from '../../campaign/store/stored-campaign.ts';
+import { makeFolder } from '../../io/whole-file.ts';
 import { afterFindings } from './advice.ts';
-import { requestOf } from './kept-request.ts';
-import { leaveRecord } from './leave-record.ts';
+import { requestOf } from '../../campaign/engine/kept-request.ts';
+import { leaveRecord } from '../../campaign/engine/leave-record.ts';
 import { findParts, type Part } from './parts.ts';
-import { type SavedCases, storedCases } from './saved-cases.ts';
-import { MOST_SHRUNK } from './shrinking.ts';
+import { type SavedCases, storedCases } from '../../campaign/engine/saved-cases.ts';
+import { MOST_SHRUNK } from '../../campaign/engine/shrinking.ts';
 import { exitCodeOf, storedSummary, tellResult } from './tell.ts';
 
 /**

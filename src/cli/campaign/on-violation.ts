@@ -5,8 +5,8 @@
  */
 import { spawn } from 'node:child_process';
 import { resolve } from 'node:path';
-import type { CampaignSummary, FoundViolation } from '../../campaign/summary.ts';
-import { reasonOf } from '../exit.ts';
+import type { CampaignSummary, FoundViolation } from '../../campaign/results/summary.ts';
+import { reasonOf } from '../../io/exit.ts';
 
 /** The command is stopped after this time. */
 const LIMIT_MS = 600_000;

@@ -3,9 +3,9 @@
  * store.
  */
 import { printable } from '../../base/printable.ts';
-import { usageError } from '../exit.ts';
-import { shown } from '../invocation.ts';
-import { Store, type StoredPart } from '../store/store.ts';
+import { usageError } from '../../io/exit.ts';
+import { shown } from '../../io/invocation.ts';
+import { Store, type StoredPart } from '../../campaign/store/store.ts';
 
 export interface Reference extends StoredPart {
   /** Whether the argument names one campaign, and not only a folder. */

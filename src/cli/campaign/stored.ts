@@ -1,17 +1,17 @@
 /**
  * `list`, `show` and `compare`: print information about stored campaigns.
  */
-import { compareCampaigns } from '../../campaign/compare.ts';
-import { campaignsText, comparisonText, type ListedCampaign, storedHeading } from '../../report/campaigns-text.ts';
-import { EXIT, type ExitCode } from '../exit.ts';
-import { commandLine, flag, shown } from '../invocation.ts';
-import { textWidth } from '../look.ts';
-import { DEFAULT_OUT } from '../options.ts';
-import type { Output } from '../output.ts';
-import { Store } from '../store/store.ts';
-import type { CampaignRow } from '../store/stored-campaign.ts';
+import { compareCampaigns } from '../../campaign/results/compare.ts';
+import { campaignsText, comparisonText, type ListedCampaign, storedHeading } from '../../report/campaigns/campaigns-text.ts';
+import { EXIT, type ExitCode } from '../../io/exit.ts';
+import { commandLine, flag, shown } from '../../io/invocation.ts';
+import { textWidth } from '../terminal/look.ts';
+import { DEFAULT_OUT } from '../options/options.ts';
+import type { Output } from '../terminal/output.ts';
+import { Store } from '../../campaign/store/store.ts';
+import type { CampaignRow } from '../../campaign/store/stored-campaign.ts';
 import { afterFindings } from './advice.ts';
-import { requestOf } from './kept-request.ts';
+import { requestOf } from '../../campaign/engine/kept-request.ts';
 import { campaignName, findCampaign } from './references.ts';
 import { storedSummary, tellResult } from './tell.ts';
 import { differences } from './what-ran.ts';

@@ -1,11 +1,11 @@
 /** The options of `bisect`. */
 import type { Options } from 'yargs';
-import { MOST_POINTS, MOST_RUNS } from '../bisect-request.ts';
-import { givenJson } from '../case-json.ts';
+import { MOST_POINTS, MOST_RUNS } from '../runs/bisect-request.ts';
+import { givenJson } from '../../io/case-json.ts';
 import { defineCommand } from '../command.ts';
 import {
   caseArgument, commonOptions, jobsOf, jobsOption, outputOf, runOptions, systemOption, wholeNumber,
-} from '../options.ts';
+} from '../options/options.ts';
 
 const DEFAULT_RUNS = 100;
 const DEFAULT_POINTS = 24;
@@ -29,7 +29,7 @@ export const bisectCommand = defineCommand({
   positionals: caseArgument, options,
   run: async (args) => {
     const json = givenJson(args);
-    const { bisect } = await import('../bisect.ts');
+    const { bisect } = await import('../runs/bisect.ts');
     const { runs = DEFAULT_RUNS, points = DEFAULT_POINTS } = args;
     return bisect({ ...args, json, runs, points, jobs: jobsOf(args) }, outputOf(args));
   },

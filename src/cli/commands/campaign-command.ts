@@ -1,15 +1,15 @@
 /** The options of `campaign`, which is also the default command. */
 import type { ArgumentsCamelCase, InferredOptionTypes, Options } from 'yargs';
-import { seedsOfShard, type Shard } from '../../campaign/shard.ts';
-import { type CampaignRequest, DEFAULT_SHRINK_ATTEMPTS } from '../campaign/request.ts';
+import { seedsOfShard, type Shard } from '../../campaign/results/shard.ts';
+import { type CampaignRequest, DEFAULT_SHRINK_ATTEMPTS } from '../../campaign/engine/request.ts';
 import { defineCommand } from '../command.ts';
-import { type ExitCode, usageError } from '../exit.ts';
+import { type ExitCode, usageError } from '../../io/exit.ts';
 import {
   commonOptions, DEFAULT_OUT, DEFAULT_STOP_AT, duration, jobsOf, jobsOption, optional, reporterOptions,
   reportingOutputOf, seedOptions, stopAtOption, systemOption, wholeNumber,
-} from '../options.ts';
-import type { Output } from '../output.ts';
-import { MOST_ATTEMPTS } from '../shrink-request.ts';
+} from '../options/options.ts';
+import type { Output } from '../terminal/output.ts';
+import { MOST_ATTEMPTS } from '../runs/shrink-request.ts';
 
 /** Options that define a campaign. A resumed campaign takes them from the store. */
 const defining = {
@@ -84,7 +84,7 @@ async function run({ forever, resume: id, 'daily-budget': secondsADay }: Campaig
 
 async function fixedOf({ set, nodes }: CampaignArguments): Promise<Pick<CampaignRequest, 'fixed' | 'fixedBy' | 'nodes'>> {
   if (set === undefined) return { nodes };
-  const { readValues } = await import('../fixed-values.ts');
+  const { readValues } = await import('../options/fixed-values.ts');
   return readValues(set, nodes);
 }
 

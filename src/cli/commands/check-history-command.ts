@@ -7,9 +7,9 @@ import type { Value } from '../../history/judge/models.ts';
 import { HISTORY_LEVELS, HISTORY_MODELS, type HistoryModelName } from '../../history/verdicts/model-names.ts';
 import type { Initial } from '../../history/verdicts/subject.ts';
 import { defineCommand } from '../command.ts';
-import { usageError } from '../exit.ts';
-import { isScript } from '../input-files.ts';
-import { commonOptions, oneOf, optional, outputOf, wholeNumber } from '../options.ts';
+import { usageError } from '../../io/exit.ts';
+import { isScript } from '../../io/input-files.ts';
+import { commonOptions, oneOf, optional, outputOf, wholeNumber } from '../options/options.ts';
 
 const MEGABYTE = 1024 * 1024;
 
@@ -38,7 +38,7 @@ export const checkHistoryCommand = defineCommand({
   run: async (args) => {
     const files = args.file ?? [];
     if (files.length === 0) throw usageError('check-history needs at least one file with a recorded history');
-    const { checkHistory } = await import('../check-history.ts');
+    const { checkHistory } = await import('../histories/check-history.ts');
     const { 'max-steps': steps = DEFAULT_BOUNDS.steps, 'max-memory': megabytes } = args;
     return checkHistory({
       files, format: args.format, model: args.model, initial: args.initial ?? { type: 'value', value: null }, level: args.level,

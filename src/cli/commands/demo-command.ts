@@ -1,8 +1,8 @@
 /** The options of `demo`. */
 import type { Options } from 'yargs';
 import { defineCommand } from '../command.ts';
-import { commonOptions, DEFAULT_OUT } from '../options.ts';
-import { Output } from '../output.ts';
+import { commonOptions, DEFAULT_OUT } from '../options/options.ts';
+import { Output } from '../terminal/output.ts';
 
 const options = {
   'out': { type: 'string', requiresArg: true, default: DEFAULT_OUT, describe: 'The folder for the failing case and its page' },
@@ -13,7 +13,7 @@ const options = {
 export const demoCommand = defineCommand({
   positionals: {}, options,
   run: async (args) => {
-    const { demo } = await import('../demo.ts');
+    const { demo } = await import('../runs/demo.ts');
     return demo(args.out, !args['no-open'], new Output({ ...args, json: false, quiet: false }));
   },
 });

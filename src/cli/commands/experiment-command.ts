@@ -1,9 +1,9 @@
 /** The options of `experiment`. */
 import type { Options } from 'yargs';
 import { defineCommand } from '../command.ts';
-import { decimal, decimals, timeouts } from '../experiment-request.ts';
-import { commandLine } from '../invocation.ts';
-import { commonOptions, duration, jobsOf, jobsOption, outputOf, wholeNumber } from '../options.ts';
+import { decimal, decimals, timeouts } from '../experiments/experiment-request.ts';
+import { commandLine } from '../../io/invocation.ts';
+import { commonOptions, duration, jobsOf, jobsOption, outputOf, wholeNumber } from '../options/options.ts';
 
 const LONGEST_MS = 60_000;
 
@@ -38,7 +38,7 @@ export const experimentCommand = defineCommand({
     .example(commandLine('experiment', 'timing', '--heartbeat', 100, '--election', '300-700', '--rtt', '1,40'), 'Are these timeouts sensible in a local and in a wide-area network?')
     .example(commandLine('experiment', 'reads', '--json'), 'Compare five ways to read, with the result as JSON'),
   run: async (args) => {
-    const { experiment } = await import('../experiment.ts');
+    const { experiment } = await import('../experiments/experiment.ts');
     const { heartbeat, election, rtt, mtbf, nodes, disk, loss } = args;
     const timing = { heartbeat, election, rtt, mtbf, nodes, disk, loss };
     return experiment({ ...args, from: args.from ?? 0, jobs: jobsOf(args), timing }, outputOf(args));

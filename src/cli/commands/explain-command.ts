@@ -1,8 +1,8 @@
 /** The options of `explain`. */
 import type { Options } from 'yargs';
-import { givenJson } from '../case-json.ts';
+import { givenJson } from '../../io/case-json.ts';
 import { defineCommand } from '../command.ts';
-import { caseArgument, commonOptions, outputOf, runOptions, systemOption, wholeNumber } from '../options.ts';
+import { caseArgument, commonOptions, outputOf, runOptions, systemOption, wholeNumber } from '../options/options.ts';
 
 const options = {
   ...runOptions('Explain the violation that a campaign finds with this seed'),
@@ -16,6 +16,6 @@ export const explainCommand = defineCommand({
   positionals: caseArgument, options,
   run: async (args) => {
     const json = givenJson(args);
-    return (await import('../explain.ts')).explain({ ...args, json }, outputOf(args));
+    return (await import('../runs/explain.ts')).explain({ ...args, json }, outputOf(args));
   },
 });

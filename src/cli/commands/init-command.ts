@@ -1,9 +1,9 @@
 /** The options of `init`. */
 import type { Options } from 'yargs';
 import { defineCommand } from '../command.ts';
-import { usageError } from '../exit.ts';
-import { type InitRequest, LANGUAGES } from '../init.ts';
-import { commonOptions, oneOf, outputOf } from '../options.ts';
+import { usageError } from '../../io/exit.ts';
+import { type InitRequest, LANGUAGES } from '../libraries/init.ts';
+import { commonOptions, oneOf, outputOf } from '../options/options.ts';
 
 const options = {
   'lang': { requiresArg: true, coerce: oneOf('--lang', 'language', LANGUAGES), describe: 'Language of the library: js, go, rust or c' },
@@ -16,6 +16,6 @@ export const initCommand = defineCommand({
   run: async ({ lang, ...args }) => {
     if (lang === undefined) throw usageError(`init needs --lang: ${LANGUAGES.join(', ')}`);
     const request: InitRequest = { folder: args.dir, lang, library: args.library };
-    return (await import('../init.ts')).init(request, outputOf(args));
+    return (await import('../libraries/init.ts')).init(request, outputOf(args));
   },
 });

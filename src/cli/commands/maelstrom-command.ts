@@ -7,10 +7,10 @@ import { TOPOLOGIES } from '../../systems/maelstrom/topology.ts';
 import { NEMESES, type NemesisName } from '../../systems/maelstrom/vocabulary.ts';
 import { WORKLOAD_NAMES } from '../../systems/maelstrom/workloads/workload-names.ts';
 import { defineCommand } from '../command.ts';
-import { usageError } from '../exit.ts';
-import { MAELSTROM, refuseMissing } from '../input-files.ts';
-import { programName, shown } from '../invocation.ts';
-import { duration, oneOf, optional, outputOf, textOf, wholeNumber } from '../options.ts';
+import { usageError } from '../../io/exit.ts';
+import { MAELSTROM, refuseMissing } from '../../io/input-files.ts';
+import { programName, shown } from '../../io/invocation.ts';
+import { duration, oneOf, optional, outputOf, textOf, wholeNumber } from '../options/options.ts';
 import { campaignOptions, runCampaign } from './campaign-command.ts';
 
 const { system: _system, profile: _profile, nodes: _nodes, break: _break, guided: _guided, queue: _queue, ...shared } = campaignOptions;

@@ -2,7 +2,7 @@
 import type { Options } from 'yargs';
 import { CLASSES } from '../../run/kills.ts';
 import { defineCommand } from '../command.ts';
-import { commonOptions, jobsOf, jobsOption, oneOf, reporterOptions, reportingOutputOf, seedOptions, systemOption, wholeNumber } from '../options.ts';
+import { commonOptions, jobsOf, jobsOption, oneOf, reporterOptions, reportingOutputOf, seedOptions, systemOption, wholeNumber } from '../options/options.ts';
 
 const { nodes } = seedOptions;
 
@@ -29,7 +29,7 @@ export const mutantsCommand = defineCommand({
   positionals: { id: { type: 'string', array: true, describe: 'Mutants and controls to run (default: all)' } },
   options,
   run: async (args) => {
-    const { mutants } = await import('../mutants.ts');
+    const { mutants } = await import('../mutants/mutants.ts');
     return mutants({
       ...args, ids: args.id ?? [], controlSeeds: args.controls ?? 2000, from: args.from ?? 0,
       stopAt: args.stopAt ?? 'outcome', jobs: jobsOf(args),

@@ -1,10 +1,10 @@
 /** The options of `replay`. */
 import type { Options } from 'yargs';
-import { givenJson } from '../case-json.ts';
+import { givenJson } from '../../io/case-json.ts';
 import { defineCommand } from '../command.ts';
 import {
   commonOptions, reporterOptions, reportingOutputOf, runOptions, stopAtOption, systemOption, wholeNumber,
-} from '../options.ts';
+} from '../options/options.ts';
 
 const options = {
   ...runOptions('Run the same as a campaign with this seed'),
@@ -25,6 +25,6 @@ export const replayCommand = defineCommand({
   positionals: { case: { type: 'string', describe: 'A case file, or a folder of case files' } }, options,
   run: async (args) => {
     const json = givenJson(args);
-    return (await import('../replay.ts')).replay({ ...args, json }, await reportingOutputOf(args));
+    return (await import('../runs/replay.ts')).replay({ ...args, json }, await reportingOutputOf(args));
   },
 });

@@ -1,8 +1,8 @@
 /** The options of `scenario list` and `scenario run`. */
 import type { Options } from 'yargs';
 import { defineCommand } from '../command.ts';
-import { isScript, refuseMissing } from '../input-files.ts';
-import { commonOptions, outputOf, reporterOptions, reportingOutputOf } from '../options.ts';
+import { isScript, refuseMissing } from '../../io/input-files.ts';
+import { commonOptions, outputOf, reporterOptions, reportingOutputOf } from '../options/options.ts';
 
 const runOptions = {
   'break': { type: 'string', requiresArg: true, describe: 'Run it with this mutant of Raft, which breaks one rule' },
@@ -15,7 +15,7 @@ const runOptions = {
 export const listCommand = defineCommand({
   positionals: {},
   options: commonOptions,
-  run: async (args) => (await import('../scenario.ts')).listScenarios(outputOf(args)),
+  run: async (args) => (await import('../runs/scenario.ts')).listScenarios(outputOf(args)),
 });
 
 export const runCommand = defineCommand({
@@ -26,7 +26,7 @@ export const runCommand = defineCommand({
   run: async (args) => {
     const { which = [], trace } = args;
     for (const file of which.filter(isScript)) refuseMissing(file, file);
-    const { runScenarios } = await import('../scenario.ts');
+    const { runScenarios } = await import('../runs/scenario.ts');
     const mutant = args.break === 'none' ? undefined : args.break;
     return runScenarios({ which, mutant, caseFile: args.case, trace }, await reportingOutputOf(args));
   },

@@ -1,11 +1,11 @@
 /** The options of `shrink`. */
 import type { Options } from 'yargs';
-import { givenJson } from '../case-json.ts';
+import { givenJson } from '../../io/case-json.ts';
 import { defineCommand } from '../command.ts';
 import {
   caseArgument, commonOptions, duration, jobsOf, jobsOption, outputOf, runOptions, systemOption, wholeNumber,
-} from '../options.ts';
-import { DEFAULT_ATTEMPTS, MOST_ATTEMPTS } from '../shrink-request.ts';
+} from '../options/options.ts';
+import { DEFAULT_ATTEMPTS, MOST_ATTEMPTS } from '../runs/shrink-request.ts';
 
 const options = {
   ...runOptions('Shrink the run of a campaign with this seed'),
@@ -27,7 +27,7 @@ export const shrinkCommand = defineCommand({
   positionals: caseArgument, options,
   run: async (args) => {
     const json = givenJson(args);
-    const { shrink } = await import('../shrink.ts');
+    const { shrink } = await import('../runs/shrink.ts');
     return shrink({
       ...args, json, attempts: args.attempts ?? DEFAULT_ATTEMPTS, seconds: args.time, jobs: jobsOf(args),
     }, outputOf(args));

@@ -1,6 +1,6 @@
 /** The options of `list`, `show`, `compare` and `merge`. */
 import { defineCommand } from '../command.ts';
-import { commonOptions, DEFAULT_OUT, outputOf, reporterOptions, reportingOutputOf } from '../options.ts';
+import { commonOptions, DEFAULT_OUT, outputOf, reporterOptions, reportingOutputOf } from '../options/options.ts';
 
 /** The option for the folder of a store. `describe` says what the folder is for. */
 function storeOption(describe: string) {

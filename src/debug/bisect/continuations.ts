@@ -1,6 +1,6 @@
 /** Creates continuations of a run: the same run up to an event, with different random decisions after it. */
-import type { Case } from '../../run/case-type.ts';
-import { withOtherLuck } from '../../run/other-luck.ts';
+import type { Case } from '../../run/cases/case-type.ts';
+import { withOtherLuck } from '../../run/reseed.ts';
 
 /** Every event gets the same seeds. */
 export function continuations(testCase: Case, event: number, runs: number): readonly Case[] {

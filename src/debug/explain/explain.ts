@@ -6,7 +6,7 @@ import { type TracedEvent, Trace } from '../../kernel/trace.ts';
 import { run } from '../../run/run.ts';
 import { type NodeStateText, StateAt } from '../../run/state-at.ts';
 import type { ViolatingRun } from '../../run/target.ts';
-import type { Narrator, System } from '../../systems/system.ts';
+import type { Narrator, System } from '../../system-interface/system.ts';
 import { awaitedSlice } from './awaited.ts';
 import { CutWatch } from './cut-watch.ts';
 import { type Slice, sliceOf, type SliceOptions } from './slice.ts';

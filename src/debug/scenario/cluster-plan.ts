@@ -7,11 +7,11 @@ import {
   type Plan, type When, type WorkloadSettings,
 } from '../../kernel/plan.ts';
 import type { NodeId } from '../../protocol.ts';
-import { parseCase } from '../../run/case.ts';
+import { parseCase } from '../../run/cases/case.ts';
 import { programVersion } from '../../run/version.ts';
-import type { Command } from '../../systems/raft/node/command.ts';
-import { ascending, type Configuration } from '../../systems/raft/node/configuration.ts';
-import { defaultSettings, type RaftSettings } from '../../systems/raft/node/settings.ts';
+import type { Command } from '../../consensus/log/command.ts';
+import { ascending, type Configuration } from '../../consensus/log/configuration.ts';
+import { defaultSettings, type RaftSettings } from '../../consensus/log/settings.ts';
 import type { Term } from '../../systems/raft/node/state.ts';
 import { raftSystem } from '../../systems/raft/system.ts';
 import type { Decisions } from './script.ts';

@@ -3,10 +3,10 @@
  * go through the log, and requests of an operator.
  */
 import type { NodeId } from '../../protocol.ts';
-import type { InSession, Operation, OperatorRequest, Read, ReadWay, Request, SessionId } from '../../systems/raft/node/command.ts';
-import { ascending } from '../../systems/raft/node/configuration.ts';
+import type { InSession, Operation, OperatorRequest, Read, ReadWay, Request, SessionId } from '../../consensus/log/command.ts';
+import { ascending } from '../../consensus/log/configuration.ts';
 import type { LogIndex } from '../../systems/raft/node/state.ts';
-import type { Value } from '../../systems/raft/node/value.ts';
+import type { Value } from '../../consensus/log/value.ts';
 
 /** One type of operator request. */
 type Asked<Type extends OperatorRequest['type']> = OperatorRequest & { readonly type: Type };

@@ -5,14 +5,14 @@
 import { assert, present } from '../../base/assert.ts';
 import type { Moment, Observer } from '../../kernel/observer.ts';
 import type { Answer, NodeId, RequestId } from '../../protocol.ts';
-import type { Result } from '../../systems/raft/node/command.ts';
-import type { Configuration } from '../../systems/raft/node/configuration.ts';
-import type { Entry } from '../../systems/raft/node/entry.ts';
+import type { Result } from '../../consensus/log/command.ts';
+import type { Configuration } from '../../consensus/log/configuration.ts';
+import type { Entry } from '../../consensus/log/entry.ts';
 import { type JournalRecord, recover } from '../../systems/raft/node/journal.ts';
-import type { Log } from '../../systems/raft/node/log.ts';
-import type { Snapshot } from '../../systems/raft/node/snapshot.ts';
+import type { Log } from '../../consensus/log/log.ts';
+import type { Snapshot } from '../../consensus/log/snapshot.ts';
 import type { LogIndex, Raft, RaftState, Term } from '../../systems/raft/node/state.ts';
-import type { Inspection } from '../../systems/system.ts';
+import type { Inspection } from '../../system-interface/system.ts';
 
 /** An entry, and the first node that applied it. */
 interface Applied {

@@ -3,7 +3,7 @@
  * damage that a broken rule has caused.
  */
 import type { NodeId } from '../../protocol.ts';
-import type { Command } from '../../systems/raft/node/command.ts';
+import type { Command } from '../../consensus/log/command.ts';
 import type { LogIndex, Term } from '../../systems/raft/node/state.ts';
 import type { Observed } from './observed.ts';
 

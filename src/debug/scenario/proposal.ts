@@ -2,7 +2,7 @@
  * A request of a script, and its result.
  */
 import type { Answer, NodeId } from '../../protocol.ts';
-import type { Request, Result } from '../../systems/raft/node/command.ts';
+import type { Request, Result } from '../../consensus/log/command.ts';
 
 /** The result of a request, as far as it is known. */
 export interface Proposal {

@@ -3,8 +3,8 @@
  * the request that was refused.
  */
 import type { Answer, NodeId } from '../../protocol.ts';
-import { tellCommand } from '../../systems/raft/narrate-words.ts';
-import type { Request, Result } from '../../systems/raft/node/command.ts';
+import { tellCommand } from '../../consensus/describe/narrate-words.ts';
+import type { Request, Result } from '../../consensus/log/command.ts';
 import { type Proposal, proposalAnswered } from './proposal.ts';
 
 interface Asked {

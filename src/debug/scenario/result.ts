@@ -3,7 +3,7 @@
  * replays it.
  */
 import type { Violation } from '../../facts/checker.ts';
-import type { Case } from '../../run/case-type.ts';
+import type { Case } from '../../run/cases/case-type.ts';
 import type { Overwritten } from './overwritten.ts';
 
 export interface Check {

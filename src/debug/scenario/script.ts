@@ -16,11 +16,11 @@ import type { Envelope } from '../../kernel/network.ts';
 import type { Observer } from '../../kernel/observer.ts';
 import type { Fault, FaultAction, Json, Phases, Plan } from '../../kernel/plan.ts';
 import type { Micros, RequestId } from '../../protocol.ts';
-import type { Case } from '../../run/case-type.ts';
-import { expecting } from '../../run/expecting.ts';
+import type { Case } from '../../run/cases/case-type.ts';
+import { expecting } from '../../run/cases/expecting.ts';
 import { type Outcome, outcomeOf, prepare, type Running, violationOf, type Watcher } from '../../run/run.ts';
 import { programVersion } from '../../run/version.ts';
-import type { System } from '../../systems/system.ts';
+import type { System } from '../../system-interface/system.ts';
 
 /** The maximum number of events in a script. One that needs more probably runs in a circle. */
 const MAX_EVENTS = 1_000_000;

@@ -3,10 +3,10 @@
  * mutant must pass it. This rejects cases in which no implementation can work, such as a cluster without a
  * voter.
  */
-import type { Case } from '../../run/case-type.ts';
+import type { Case } from '../../run/cases/case-type.ts';
 import { run } from '../../run/run.ts';
 import type { Target } from '../../run/target.ts';
-import type { System } from '../../systems/system.ts';
+import type { System } from '../../system-interface/system.ts';
 import type { Shown } from './conversation.ts';
 
 export interface Aim {

@@ -1,6 +1,6 @@
 /** Simplifications of a plan that work for every system. */
 import type { Latency, Plan } from '../../kernel/plan.ts';
-import type { Simplification } from '../../systems/system.ts';
+import type { Simplification } from '../../system-interface/system.ts';
 
 export const worldSimplifications: readonly Simplification[] = [
   inNetwork('no loss', () => ({ lossPpm: 0 })),

@@ -4,7 +4,7 @@
  * proposed cases in parallel, because the answer and the result do not depend on it.
  */
 import type { Micros } from '../../protocol.ts';
-import type { Case } from '../../run/case-type.ts';
+import type { Case } from '../../run/cases/case-type.ts';
 
 /** A list of proposed cases. The first one that shows the violation is used. */
 export interface Proposal {

@@ -9,11 +9,11 @@ import { drive } from '../../kernel/drive.ts';
 import type { Moment, Observer } from '../../kernel/observer.ts';
 import type { Fault, FaultAction, Json, Target } from '../../kernel/plan.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
-import type { Case } from '../../run/case-type.ts';
-import { retarget } from '../../run/fault-targets.ts';
+import type { Case } from '../../run/cases/case-type.ts';
+import { retarget } from '../../run/plans/fault-targets.ts';
 import { reaches } from '../../run/kills.ts';
 import { makeChoices, prepare } from '../../run/run.ts';
-import type { System } from '../../systems/system.ts';
+import type { System } from '../../system-interface/system.ts';
 
 export interface Happened {
   /** Requests of clients and the operator, at the time when they reached their node. */

@@ -4,9 +4,9 @@
  */
 import type { Fault, Json, Plan } from '../../kernel/plan.ts';
 import type { NodeId } from '../../protocol.ts';
-import { nameProblems } from '../../run/case-names.ts';
-import type { Case } from '../../run/case-type.ts';
-import type { Simplification, System } from '../../systems/system.ts';
+import { nameProblems } from '../../run/cases/case-names.ts';
+import type { Case } from '../../run/cases/case-type.ts';
+import type { Simplification, System } from '../../system-interface/system.ts';
 import { worldSimplifications } from './calmer.ts';
 import type { Lens } from './reduce.ts';
 import { withoutNode } from './without-node.ts';

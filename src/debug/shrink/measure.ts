@@ -2,7 +2,7 @@
  * Measures the size of a case: the number of faults, requests and decisions that differ from an idle,
  * fault-free run.
  */
-import type { Case } from '../../run/case-type.ts';
+import type { Case } from '../../run/cases/case-type.ts';
 
 export interface CaseSize {
   /** The number of faults, including timers that are made to fire. */

@@ -6,10 +6,10 @@
  */
 import { at } from '../../base/assert.ts';
 import type { Plan } from '../../kernel/plan.ts';
-import type { Case } from '../../run/case-type.ts';
+import type { Case } from '../../run/cases/case-type.ts';
 import { run } from '../../run/run.ts';
 import { meant } from '../../run/target.ts';
-import type { System } from '../../systems/system.ts';
+import type { System } from '../../system-interface/system.ts';
 import { cutBehind } from './conversation.ts';
 import { whatHappened } from './happened.ts';
 import { complications, decisions, faults, nodes, withPlan } from './lenses.ts';

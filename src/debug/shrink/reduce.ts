@@ -2,7 +2,7 @@
  * Delta debugging (Zeller & Hildebrandt 2002) for any list in a case. It removes large parts first, until no
  * single element can be removed.
  */
-import type { Case } from '../../run/case-type.ts';
+import type { Case } from '../../run/cases/case-type.ts';
 import { type Conversation, type FailingCase, type Taken, tryAny } from './conversation.ts';
 
 /** Access to a list in a case. */

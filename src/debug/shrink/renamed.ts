@@ -4,9 +4,9 @@
  */
 import type { Fault } from '../../kernel/plan.ts';
 import type { NodeId } from '../../protocol.ts';
-import type { Case } from '../../run/case-type.ts';
-import { retarget } from '../../run/fault-targets.ts';
-import type { System } from '../../systems/system.ts';
+import type { Case } from '../../run/cases/case-type.ts';
+import { retarget } from '../../run/plans/fault-targets.ts';
+import type { System } from '../../system-interface/system.ts';
 
 export type NewName = (node: NodeId) => NodeId;
 

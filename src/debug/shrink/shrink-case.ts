@@ -1,6 +1,6 @@
 /** Shrinks a case in the current thread, one attempt after the other. */
 import type { ViolatingRun } from '../../run/target.ts';
-import type { System } from '../../systems/system.ts';
+import type { System } from '../../system-interface/system.ts';
 import { type Aim, violationIn } from './aim.ts';
 import type { Proposal, Shown } from './conversation.ts';
 import { type ShrinkResult, shrinkResult } from './shrink-result.ts';

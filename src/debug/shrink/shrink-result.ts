@@ -1,12 +1,12 @@
 /** The result of shrinking, as `shrink --json` prints it. */
 import { assert } from '../../base/assert.ts';
 import type { Violation } from '../../facts/checker.ts';
-import { formatCase, parseCase } from '../../run/case.ts';
-import type { Case } from '../../run/case-type.ts';
+import { formatCase, parseCase } from '../../run/cases/case.ts';
+import type { Case } from '../../run/cases/case-type.ts';
 import { run } from '../../run/run.ts';
 import type { ViolatingRun } from '../../run/target.ts';
 import { programVersion } from '../../run/version.ts';
-import type { System } from '../../systems/system.ts';
+import type { System } from '../../system-interface/system.ts';
 import { whatHappened } from './happened.ts';
 import { type CaseSize, sizeOf } from './measure.ts';
 import type { Shrinker } from './shrinker.ts';

@@ -3,8 +3,8 @@
  * and decisions. Then it removes all that is not needed for the violation. If the result is still large, it
  * starts again from other seeds of the same plan.
  */
-import type { Case } from '../../run/case-type.ts';
-import type { System } from '../../systems/system.ts';
+import type { Case } from '../../run/cases/case-type.ts';
+import type { System } from '../../system-interface/system.ts';
 import { type Conversation, cutBehind, type FailingCase, tryAny } from './conversation.ts';
 import { complications, decisions, faults, nodes, withPlan } from './lenses.ts';
 import { beyondCalm, isSmaller } from './measure.ts';

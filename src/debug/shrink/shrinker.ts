@@ -3,7 +3,7 @@
  * pure code: the caller runs the proposed cases and answers which one shows the violation.
  */
 import type { ViolatingRun } from '../../run/target.ts';
-import type { System } from '../../systems/system.ts';
+import type { System } from '../../system-interface/system.ts';
 import { type Aim, aimAt, violationIn } from './aim.ts';
 import { type Conversation, cutBehind, type FailingCase, type Proposal, type Shown } from './conversation.ts';
 import { isSmaller } from './measure.ts';

@@ -4,7 +4,7 @@
  * tried.
  */
 import { Stream } from '../../base/random.ts';
-import type { Case } from '../../run/case-type.ts';
+import type { Case } from '../../run/cases/case-type.ts';
 import { type Conversation, type FailingCase, tryAny } from './conversation.ts';
 import { withPlan } from './lenses.ts';
 import { shiftedTimes, spreadTimes } from './other-times.ts';

@@ -5,8 +5,8 @@
  */
 import type { Fault, Json } from '../../kernel/plan.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
-import type { Case } from '../../run/case-type.ts';
-import type { System } from '../../systems/system.ts';
+import type { Case } from '../../run/cases/case-type.ts';
+import type { System } from '../../system-interface/system.ts';
 import { type Conversation, type FailingCase, tryEach } from './conversation.ts';
 import { withPlan } from './lenses.ts';
 import { renamed } from './renamed.ts';

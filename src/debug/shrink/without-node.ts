@@ -3,8 +3,8 @@
  */
 import type { Fault } from '../../kernel/plan.ts';
 import type { NodeId } from '../../protocol.ts';
-import type { Case } from '../../run/case-type.ts';
-import type { System } from '../../systems/system.ts';
+import type { Case } from '../../run/cases/case-type.ts';
+import type { System } from '../../system-interface/system.ts';
 
 /** Returns null if the system cannot remove a node from its settings. */
 export function withoutNode(testCase: Case, node: NodeId, system: System): Case | null {

@@ -4,8 +4,8 @@
  * fallback. The result is a list that can be shortened.
  */
 import type { Fault, Json, Plan } from '../../kernel/plan.ts';
-import type { Case, ChoiceTable } from '../../run/case-type.ts';
-import type { System } from '../../systems/system.ts';
+import type { Case, ChoiceTable } from '../../run/cases/case-type.ts';
+import type { System } from '../../system-interface/system.ts';
 import { type Conversation, type FailingCase, tryEach } from './conversation.ts';
 import { type Happened, whatHappened } from './happened.ts';
 

@@ -4,12 +4,12 @@
  * because the page may have been edited or truncated.
  */
 import { z } from 'zod';
-import { PAGE_DATA_ID, type PageData } from '../../report/page-data.ts';
+import { PAGE_DATA_ID, type PageData } from '../../report/html/page-data.ts';
 import { recordRun } from '../../report/recording/record-run.ts';
 import type { RunView } from '../../report/recording/run-view.ts';
 import { unpackRecording } from '../../report/recording/unpack.ts';
-import { parseCase } from '../../run/case.ts';
-import { problemText } from '../../run/problems.ts';
+import { parseCase } from '../../run/cases/case.ts';
+import { problemText } from '../../run/cases/problems.ts';
 import { systems } from '../../systems/registry.ts';
 import { loadOwnSystem, type OwnCode, type OwnSystem } from './own-system.ts';
 

@@ -1,5 +1,5 @@
 /** Selects the visible part of the logs, and describes what an event changed in a node. */
-import type { NodePicture } from '../../systems/picture.ts';
+import type { NodePicture } from '../../system-interface/picture.ts';
 
 /** Returns the first of `count` indexes to show, so that the end of the longest log is visible. */
 export function logWindow(pictures: readonly NodePicture[], count: number): number {

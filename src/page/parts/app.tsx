@@ -3,10 +3,10 @@
  */
 import { useEffect, useLayoutEffect, useMemo, useReducer, useRef } from 'preact/hooks';
 import { present } from '../../base/assert.ts';
-import type { PageData } from '../../report/page-data.ts';
+import type { PageData } from '../../report/html/page-data.ts';
 import { recordRun } from '../../report/recording/record-run.ts';
-import type { Case } from '../../run/case-type.ts';
-import type { System } from '../../systems/system.ts';
+import type { Case } from '../../run/cases/case-type.ts';
+import type { System } from '../../system-interface/system.ts';
 import { actionOfKey } from '../state/keyboard.ts';
 import { actionOf, hashOf } from '../state/location.ts';
 import type { Action, PageState, StagedRun, Theme } from '../state/page-state.ts';

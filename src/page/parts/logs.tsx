@@ -5,7 +5,7 @@
  */
 import { useRef, useState } from 'preact/hooks';
 import type { NodeId } from '../../protocol.ts';
-import type { NodePicture, PeerPicture } from '../../systems/picture.ts';
+import type { NodePicture, PeerPicture } from '../../system-interface/picture.ts';
 import { isNewCell, logWindow } from '../model/log-window.ts';
 import { statusOf } from '../model/node-status.ts';
 import { termColour } from '../theme/palette.ts';

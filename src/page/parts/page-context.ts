@@ -2,10 +2,10 @@
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { assert } from '../../base/assert.ts';
-import type { PageData } from '../../report/page-data.ts';
+import type { PageData } from '../../report/html/page-data.ts';
 import type { RunView } from '../../report/recording/run-view.ts';
-import type { Case } from '../../run/case-type.ts';
-import type { System } from '../../systems/system.ts';
+import type { Case } from '../../run/cases/case-type.ts';
+import type { System } from '../../system-interface/system.ts';
 import type { Action, PageState, StagedRun } from '../state/page-state.ts';
 import type { Palette } from '../theme/palette.ts';
 

@@ -6,7 +6,7 @@ import { useMemo, useState } from 'preact/hooks';
 import { at } from '../../base/assert.ts';
 import { type AvailableFault, availableFaults } from '../../report/recording/available-faults.ts';
 import { withFault, withOtherLuck, withoutStop } from '../../report/recording/rerun.ts';
-import type { Case } from '../../run/case-type.ts';
+import type { Case } from '../../run/cases/case-type.ts';
 import { indexRun } from '../model/run-index.ts';
 import { capitalized, grouped } from './format.ts';
 import { usePage } from './page-context.ts';

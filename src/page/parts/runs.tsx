@@ -1,5 +1,5 @@
 /** Tabs for the original run and its modified continuations. */
-import { formatCase } from '../../run/case.ts';
+import { formatCase } from '../../run/cases/case.ts';
 import { comparedWith } from '../model/compare-runs.ts';
 import { grouped } from './format.ts';
 import { usePage } from './page-context.ts';

@@ -2,7 +2,7 @@
  * The verdict of the run: the violation in a sentence, its time, and the command that replays the run.
  */
 import type { Violation } from '../../facts/checker.ts';
-import { SEVERITIES } from '../../report/severities.ts';
+import { SEVERITIES } from '../../report/terminal/severities.ts';
 import { leadingViolation } from '../state/stepping.ts';
 import { capitalized, exactTime, grouped } from './format.ts';
 import { usePage } from './page-context.ts';

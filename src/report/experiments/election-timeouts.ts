@@ -1,7 +1,7 @@
 /** Presents `election-timeouts`: the figures of the paper's Figure 16, compared with the paper. */
 import type { Compared, ElectionTimeoutsResult, ElectionTimeoutsRow } from '../../experiments/election-timeouts.ts';
 import { lineChart } from '../svg/line-chart.ts';
-import { counted, grouped, numberColumns, textColumns } from '../table.ts';
+import { counted, grouped, numberColumns, textColumns } from '../terminal/table.ts';
 import { type Chart, chartOf, msText, type Presentation, type PresentedTable } from './presentation.ts';
 
 export function presentElectionTimeouts(result: ElectionTimeoutsResult): Presentation {

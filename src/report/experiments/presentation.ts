@@ -3,7 +3,7 @@
  */
 import type { Distribution } from '../../experiments/statistics.ts';
 import { type Plot, plotOf, type Tone } from '../html/parts.ts';
-import type { Column } from '../table.ts';
+import type { Column } from '../terminal/table.ts';
 
 export interface Presentation {
   /** The name of the experiment. The names of its files begin with it. */

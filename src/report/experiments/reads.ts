@@ -2,7 +2,7 @@
 import type { ReadsResult, ReadsRow } from '../../experiments/reads.ts';
 import { barChart } from '../svg/bar-chart.ts';
 import { lineChart } from '../svg/line-chart.ts';
-import { grouped, numberColumns, textColumns } from '../table.ts';
+import { grouped, numberColumns, textColumns } from '../terminal/table.ts';
 import { type Chart, chartOf, distributionCells, msText, type Presentation, type PresentedTable, usText } from './presentation.ts';
 
 export function presentReads(result: ReadsResult): Presentation {

@@ -2,7 +2,7 @@
 import { askedRows, MUCH_LESS, neighboursOf, type TimingResult, type TimingRow, type Verdict, verdictOn } from '../../experiments/timing.ts';
 import type { Tone } from '../html/parts.ts';
 import { barChart } from '../svg/bar-chart.ts';
-import { counted, grouped, numberColumns, textColumns } from '../table.ts';
+import { counted, grouped, numberColumns, textColumns } from '../terminal/table.ts';
 import { type Chart, chartOf, distributionCells, msText, plainMs, type Presentation, type PresentedTable, usText } from './presentation.ts';
 
 export function presentTiming(result: TimingResult): Presentation {

@@ -2,10 +2,10 @@
  * The part of a campaign's page that shows what was tested: the goals that were reached, and how many new
  * situations each part of the campaign found.
  */
-import type { CampaignRecord } from '../../campaign/record.ts';
-import { nounOf, outlook } from '../campaign-text.ts';
+import type { CampaignRecord } from '../../campaign/results/record.ts';
+import { nounOf, outlook } from '../campaigns/campaign-text.ts';
 import { lineChart } from '../svg/line-chart.ts';
-import { counted, grouped, numberColumns, textColumns } from '../table.ts';
+import { counted, grouped, numberColumns, textColumns } from '../terminal/table.ts';
 import { html, type Markup } from './markup.ts';
 import { cellBar, drawnFigure, htmlTable } from './parts.ts';
 

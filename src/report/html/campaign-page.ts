@@ -1,8 +1,8 @@
 /** The page of a finished campaign. `report` and `campaign --html` create it from `campaign.json`. */
-import type { CampaignRecord } from '../../campaign/record.ts';
-import type { CampaignSummary } from '../../campaign/summary.ts';
-import { campaignVerdict, failedWords, nounOf, placeRemarks } from '../campaign-text.ts';
-import { counted, grouped, textColumns, toThree } from '../table.ts';
+import type { CampaignRecord } from '../../campaign/results/record.ts';
+import type { CampaignSummary } from '../../campaign/results/summary.ts';
+import { campaignVerdict, failedWords, nounOf, placeRemarks } from '../campaigns/campaign-text.ts';
+import { counted, grouped, textColumns, toThree } from '../terminal/table.ts';
 import { curveSection, goalSection, missedGoals } from './campaign-goals.ts';
 import { faultSection, spanWords, spreadSection } from './campaign-runs.ts';
 import { knownSection, newViolations, undecidedSection } from './campaign-violations.ts';

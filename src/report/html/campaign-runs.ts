@@ -2,11 +2,11 @@
  * The part of a campaign's page that describes the runs: which faults occurred, and how the figures are
  * distributed.
  */
-import type { FaultFigures, NamedDistribution } from '../../campaign/figures.ts';
-import type { CampaignRecord } from '../../campaign/record.ts';
-import { nounOf } from '../campaign-text.ts';
-import { percent } from '../percent.ts';
-import { counted, grouped, numberColumns, textColumns } from '../table.ts';
+import type { FaultFigures, NamedDistribution } from '../../campaign/results/figures.ts';
+import type { CampaignRecord } from '../../campaign/results/record.ts';
+import { nounOf } from '../campaigns/campaign-text.ts';
+import { percent } from '../terminal/percent.ts';
+import { counted, grouped, numberColumns, textColumns } from '../terminal/table.ts';
 import { html, type Markup } from './markup.ts';
 import { miniHistogram } from './mini-histogram.ts';
 import { capitalized, cellBar, htmlTable } from './parts.ts';

@@ -2,10 +2,10 @@
  * The part of a campaign's page that lists the violations: a description in one sentence, links to the runs,
  * and the command that replays them.
  */
-import { type CampaignSummary, type FoundViolation, type ShrunkCase, type SignatureSummary, worthTelling } from '../../campaign/summary.ts';
-import { nounOf } from '../campaign-text.ts';
-import { SEVERITIES } from '../severities.ts';
-import { counted, grouped } from '../table.ts';
+import { type CampaignSummary, type FoundViolation, type ShrunkCase, type SignatureSummary, worthTelling } from '../../campaign/results/summary.ts';
+import { nounOf } from '../campaigns/campaign-text.ts';
+import { SEVERITIES } from '../terminal/severities.ts';
+import { counted, grouped } from '../terminal/table.ts';
 import { html, type Markup } from './markup.ts';
 import { capitalized, caseLinks, type CasePages, cellBar, commandBlock, htmlTable, severityBadge, severityTone } from './parts.ts';
 

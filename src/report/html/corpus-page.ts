@@ -2,9 +2,9 @@
  * The page of a folder of cases, such as a regression corpus: whether each still gives the expected result.
  */
 import { at } from '../../base/assert.ts';
-import type { Case } from '../../run/case-type.ts';
+import type { Case } from '../../run/cases/case-type.ts';
 import type { CorpusResult } from '../../run/replay-result.ts';
-import { counted, numberColumns, textColumns } from '../table.ts';
+import { counted, numberColumns, textColumns } from '../terminal/table.ts';
 import { html } from './markup.ts';
 import { htmlPage } from './page.ts';
 import { badge, caseLinks, type CasePages, commandBlock, fileName, htmlTable } from './parts.ts';

@@ -3,12 +3,12 @@
  * the median, and the median. The axis is logarithmic.
  */
 import { scaleLog } from 'd3-scale';
-import type { MutantResult } from '../../campaign/mutants-result.ts';
+import type { MutantResult } from '../../campaign/results/mutants-result.ts';
 import type { CheckerClass } from '../../facts/checker.ts';
 import { AXIS, GRID, INK, MARK, seriesColour, SOFT_INK } from '../svg/colours.ts';
 import { element, rounded, textAt, tooltip, widthOf } from '../svg/element.ts';
 import { type ChartWords, headHeight, isNarrow, picture, TEXT_LEFT } from '../svg/picture.ts';
-import { counted, grouped } from '../table.ts';
+import { counted, grouped } from '../terminal/table.ts';
 
 const ROW = 19;
 /** The height of a name above its row. */

@@ -3,7 +3,7 @@
  * and marks the median. It has no axis except for the values at its ends, because the figures are shown
  * beside it.
  */
-import type { DistributionFigures } from '../../campaign/record.ts';
+import type { DistributionFigures } from '../../campaign/results/record.ts';
 import { INK, seriesColour, SOFT_INK } from '../svg/colours.ts';
 import { element, textAt, tooltip } from '../svg/element.ts';
 import { type Markup, trustedMarkup } from './markup.ts';

@@ -2,12 +2,12 @@
  * The page for the result of `mutants`: how many seeds it took to find each mutant, by severity of the
  * checkers, and the results of the controls.
  */
-import type { MutantResult, MutantsResult } from '../../campaign/mutants-result.ts';
+import type { MutantResult, MutantsResult } from '../../campaign/results/mutants-result.ts';
 import type { CheckerClass } from '../../facts/checker.ts';
 import { CLASSES } from '../../run/kills.ts';
-import { byArea, cellOf, compact, confidenceText, missedText, whatCameOf } from '../mutants-text.ts';
+import { byArea, cellOf, compact, confidenceText, missedText, whatCameOf } from '../campaigns/mutants-text.ts';
 import { lineChart, type Series } from '../svg/line-chart.ts';
-import { counted, grouped, numberColumns, textColumns } from '../table.ts';
+import { counted, grouped, numberColumns, textColumns } from '../terminal/table.ts';
 import { killPlot } from './kill-plot.ts';
 import { html, type Markup } from './markup.ts';
 import { htmlPage } from './page.ts';

@@ -2,9 +2,9 @@
  * Reports a campaign as tests: one for each signature, one for the seeds that passed, and one for those
  * without a verdict.
  */
-import { type CampaignSummary, type SignatureSummary, worthTelling } from '../../campaign/summary.ts';
-import { campaignVerdict, failedWords, nounOf } from '../campaign-text.ts';
-import { counted, grouped } from '../table.ts';
+import { type CampaignSummary, type SignatureSummary, worthTelling } from '../../campaign/results/summary.ts';
+import { campaignVerdict, failedWords, nounOf } from '../campaigns/campaign-text.ts';
+import { counted, grouped } from '../terminal/table.ts';
 import type { TestReport, TestResult } from './test-report.ts';
 
 export function campaignTests(summary: CampaignSummary): TestReport {

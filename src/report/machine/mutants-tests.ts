@@ -2,9 +2,9 @@
  * Reports a table of mutants as tests. The test of a mutant fails if the mutant is not found. The test of a
  * control fails if the control does not behave as expected.
  */
-import type { ControlResult, MutantResult, MutantsResult } from '../../campaign/mutants-result.ts';
-import { cellOf, whatCameOf } from '../mutants-text.ts';
-import { counted } from '../table.ts';
+import type { ControlResult, MutantResult, MutantsResult } from '../../campaign/results/mutants-result.ts';
+import { cellOf, whatCameOf } from '../campaigns/mutants-text.ts';
+import { counted } from '../terminal/table.ts';
 import type { TestReport, TestResult } from './test-report.ts';
 
 export function mutantsTests(result: MutantsResult): TestReport {

@@ -2,7 +2,7 @@
  * Reports replayed cases as tests. Each case must have its expected result, or pass if it expects nothing.
  */
 import type { CorpusEntry, CorpusResult, ReplayResult } from '../../run/replay-result.ts';
-import { counted, grouped } from '../table.ts';
+import { counted, grouped } from '../terminal/table.ts';
 import type { TestReport, TestResult } from './test-report.ts';
 
 export function corpusTests({ cases, different }: CorpusResult, folder: string): TestReport {

@@ -1,6 +1,6 @@
 /** Reports scenarios as tests. A test fails if a check of the scenario fails, or if there is a violation. */
 import type { ScenarioResult } from '../../debug/scenario/result.ts';
-import { counted } from '../table.ts';
+import { counted } from '../terminal/table.ts';
 import type { TestReport, TestResult } from './test-report.ts';
 
 export interface PlayedScenario {

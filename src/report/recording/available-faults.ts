@@ -5,8 +5,8 @@
  */
 import type { FaultAction } from '../../kernel/plan.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
-import type { System } from '../../systems/system.ts';
-import { tellFault } from '../fault-words.ts';
+import type { System } from '../../system-interface/system.ts';
+import { tellFault } from '../runs/fault-words.ts';
 import type { LinkSpan, RunView } from './run-view.ts';
 
 export interface AvailableFault {

@@ -6,7 +6,7 @@ import { typeOf } from '../../kernel/faults/fault-types.ts';
 import type { Target } from '../../kernel/plan.ts';
 import type { TracedEvent } from '../../kernel/trace.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
-import { tellFault } from '../fault-words.ts';
+import { tellFault } from '../runs/fault-words.ts';
 import type { CutSpan } from './run-view.ts';
 
 /** Returns the spans of a run that ended at `endUs`, sorted by their start. `all` are the nodes of its plan. */

@@ -6,8 +6,8 @@ import type { Violation } from '../../facts/checker.ts';
 import type { Moment, Observer } from '../../kernel/observer.ts';
 import type { FaultAction, Json, Target } from '../../kernel/plan.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
-import type { NodePicture } from '../../systems/picture.ts';
-import { tellCrash, tellFault } from '../fault-words.ts';
+import type { NodePicture } from '../../system-interface/picture.ts';
+import { tellCrash, tellFault } from '../runs/fault-words.ts';
 import type { Landmark } from './run-view.ts';
 
 /**

@@ -4,7 +4,7 @@
  */
 import type { Moment, Observer } from '../../kernel/observer.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
-import type { NodePicture } from '../../systems/picture.ts';
+import type { NodePicture } from '../../system-interface/picture.ts';
 import type { NodeSpan } from './run-view.ts';
 
 /** The state of a node from a point in time. */

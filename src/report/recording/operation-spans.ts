@@ -1,7 +1,7 @@
 /** Pairs the operations of clients with their answers. */
 import type { TracedEvent } from '../../kernel/trace.ts';
 import type { Answer, Micros } from '../../protocol.ts';
-import type { Narrator } from '../../systems/system.ts';
+import type { Narrator } from '../../system-interface/system.ts';
 import type { OperationSpan } from './run-view.ts';
 
 /**

@@ -3,7 +3,7 @@
  * one, and only the new part of each log.
  */
 import type { NodeId } from '../../protocol.ts';
-import type { NodePicture, PeerPicture } from '../../systems/picture.ts';
+import type { NodePicture, PeerPicture } from '../../system-interface/picture.ts';
 import { Numbered } from './numbered.ts';
 import type { PackedPictures, PackedVersions } from './packed-schema.ts';
 import type { RunView } from './run-view.ts';

@@ -4,8 +4,8 @@
  * system.
  */
 import { z } from 'zod';
-import { caseSchema } from '../../run/case-schema.ts';
-import type { Case } from '../../run/case-type.ts';
+import { caseSchema } from '../../run/cases/case-schema.ts';
+import type { Case } from '../../run/cases/case-type.ts';
 
 const number = z.number();
 const numbers = z.array(number);

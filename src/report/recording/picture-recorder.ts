@@ -5,7 +5,7 @@
 import { lastUpTo } from '../../base/ints.ts';
 import type { Moment, Observer } from '../../kernel/observer.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
-import type { NodePicture, Pictures } from '../../systems/picture.ts';
+import type { NodePicture, Pictures } from '../../system-interface/picture.ts';
 
 /** Called when the picture of a node has changed. `picture` is null if the node is down. */
 export type OnDrawn =

@@ -4,10 +4,10 @@
  */
 import { CutWatch } from '../../debug/explain/cut-watch.ts';
 import { Trace } from '../../kernel/trace.ts';
-import type { Case } from '../../run/case-type.ts';
+import type { Case } from '../../run/cases/case-type.ts';
 import { run, type Watcher } from '../../run/run.ts';
-import type { Pictures } from '../../systems/picture.ts';
-import type { System } from '../../systems/system.ts';
+import type { Pictures } from '../../system-interface/picture.ts';
+import type { System } from '../../system-interface/system.ts';
 import { cutSpans } from './cut-spans.ts';
 import { eventAt, EventRecorder } from './event-recorder.ts';
 import { LandmarkRecorder } from './landmark-recorder.ts';

@@ -4,8 +4,8 @@ import type { CutWatch } from '../../debug/explain/cut-watch.ts';
 import { sliceIn } from '../../debug/explain/explain.ts';
 import type { Violation } from '../../facts/checker.ts';
 import type { TracedEvent } from '../../kernel/trace.ts';
-import type { Narrator } from '../../systems/system.ts';
-import { hasNews } from '../story.ts';
+import type { Narrator } from '../../system-interface/system.ts';
+import { hasNews } from '../runs/story.ts';
 
 /**
  * `events` contains all events of the run that have a visible effect. The slices include the event of the

@@ -4,8 +4,8 @@
  */
 import { addTo } from '../../base/maps.ts';
 import type { TracedEvent } from '../../kernel/trace.ts';
-import type { Narrator } from '../../systems/system.ts';
-import { Causes, tellEvent } from '../timeline-lines.ts';
+import type { Narrator } from '../../system-interface/system.ts';
+import { Causes, tellEvent } from '../runs/timeline-lines.ts';
 import type { Thrown } from './thrown.ts';
 
 /**

@@ -4,9 +4,9 @@
  */
 import type { Violation } from '../../facts/checker.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
-import type { Case } from '../../run/case-type.ts';
+import type { Case } from '../../run/cases/case-type.ts';
 import type { Outcome } from '../../run/run.ts';
-import type { NodePicture } from '../../systems/picture.ts';
+import type { NodePicture } from '../../system-interface/picture.ts';
 import type { PackedRecording } from './packed-schema.ts';
 
 /**

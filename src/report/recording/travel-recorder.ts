@@ -4,7 +4,7 @@
  */
 import type { LossReason, Moment, Observer } from '../../kernel/observer.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
-import { tellLoss } from '../fault-words.ts';
+import { tellLoss } from '../runs/fault-words.ts';
 import type { Travel } from './run-view.ts';
 import type { Thrown } from './thrown.ts';
 

@@ -1,8 +1,8 @@
 /** Unpacks the pictures of a recording. The logs of a node share their common entries. */
 import { assert, at } from '../../base/assert.ts';
 import type { NodeId } from '../../protocol.ts';
-import type { LogCell, NodePicture } from '../../systems/picture.ts';
-import { SharedLog } from '../../systems/shared-log.ts';
+import type { LogCell, NodePicture } from '../../system-interface/picture.ts';
+import { SharedLog } from '../../system-interface/shared-log.ts';
 import type { PackedPictures, PackedRecording, PackedVersions } from './packed-schema.ts';
 import type { Versions } from './picture-recorder.ts';
 

@@ -7,8 +7,8 @@ import { isPlain } from '../../base/equal.ts';
 import type { Kept } from '../../kernel/faults/fault-type.ts';
 import { type FaultTypes, typeOf } from '../../kernel/faults/fault-types.ts';
 import type { FaultAction } from '../../kernel/plan.ts';
-import { parseCommand } from '../../systems/raft/parse.ts';
-import { type FaultContext, wordsFor } from '../fault-words.ts';
+import { parseCommand } from '../../consensus/plans/parse.ts';
+import { type FaultContext, wordsFor } from '../runs/fault-words.ts';
 import { call, capitalised } from './code.ts';
 import { commandCode, type Imports } from './command-code.ts';
 

@@ -3,7 +3,7 @@
  * an untrusted source, and users will run the generated code. So every text must pass through `quoted` or
  * `comment`, which escape everything that could end the literal or the comment.
  */
-import { breakLines } from '../wrap.ts';
+import { breakLines } from '../terminal/wrap.ts';
 
 const WIDTH = 110;
 /** The maximum length of a sentence in a comment. */

@@ -6,7 +6,7 @@ import {
   addLearner, addVoter, append, changeVoters, compareAndSet, get, inSession, openSession, promoteLearner, put,
   read, remove, removeNode, takeSnapshot, transferLeadership,
 } from '../../debug/scenario/commands.ts';
-import type { Command, Request } from '../../systems/raft/node/command.ts';
+import type { Command, Request } from '../../consensus/log/command.ts';
 import { Code, flatLiteral } from './code.ts';
 
 /** A call of a function that the script imports. */

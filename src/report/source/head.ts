@@ -4,8 +4,8 @@
  */
 import type { Violation } from '../../facts/checker.ts';
 import type { Plan } from '../../kernel/plan.ts';
-import type { System, Variant } from '../../systems/system.ts';
-import { counted } from '../table.ts';
+import type { System, Variant } from '../../system-interface/system.ts';
+import { counted } from '../terminal/table.ts';
 import { capitalised, shortened, tame } from './code.ts';
 import { type Seen, tellBriefly } from './news.ts';
 

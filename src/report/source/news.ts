@@ -9,11 +9,11 @@ import type { Violation } from '../../facts/checker.ts';
 import type { Observer } from '../../kernel/observer.ts';
 import { type Happening, Trace, type TracedEvent } from '../../kernel/trace.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
-import type { Case } from '../../run/case-type.ts';
+import type { Case } from '../../run/cases/case-type.ts';
 import { type Outcome, run } from '../../run/run.ts';
-import type { System } from '../../systems/system.ts';
-import { enumerated } from '../../systems/words.ts';
-import { Causes, tellEvent } from '../timeline-lines.ts';
+import type { System } from '../../system-interface/system.ts';
+import { enumerated } from '../../system-interface/words.ts';
+import { Causes, tellEvent } from '../runs/timeline-lines.ts';
 import { capitalised, shortened } from './code.ts';
 
 /** The outcome of a run with what its observers recorded. */

@@ -10,8 +10,8 @@ import {
 import type { Decisions } from '../../debug/scenario/script.ts';
 import { type Latency, NEVER_US, type Plan } from '../../kernel/plan.ts';
 import type { NodeId } from '../../protocol.ts';
-import { defaultSettings, type RaftSettings } from '../../systems/raft/node/settings.ts';
-import { parseJournal, parseSettings } from '../../systems/raft/parse.ts';
+import { defaultSettings, type RaftSettings } from '../../consensus/log/settings.ts';
+import { parseJournal, parseSettings } from '../../consensus/plans/parse.ts';
 
 export type WrittenOptions =
   | { readonly ok: true; readonly options: ClusterOptions }

@@ -1,6 +1,6 @@
 /** Axes of charts: maps values to positions, and draws the lines and labels. */
 import { scaleLinear, scaleLog } from 'd3-scale';
-import { grouped } from '../table.ts';
+import { grouped } from '../terminal/table.ts';
 import { AXIS, GRID } from './colours.ts';
 import { element, textAt } from './element.ts';
 

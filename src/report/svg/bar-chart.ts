@@ -1,6 +1,6 @@
 /** Charts with horizontal bars. The name is to the left of each bar and the value to the right. */
 import { scaleLinear } from 'd3-scale';
-import { grouped } from '../table.ts';
+import { grouped } from '../terminal/table.ts';
 import { AXIS, INK, seriesColour, SOFT_INK } from './colours.ts';
 import { element, rounded, shortened, textAt, tooltip, widthOf } from './element.ts';
 import { type ChartWords, headHeight, isNarrow, picture, PICTURE_WIDTH, TEXT_LEFT } from './picture.ts';

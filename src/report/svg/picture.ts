@@ -3,7 +3,7 @@
  * has no style sheet and no script, and refers to no other files.
  */
 import { escapeMarkup } from '../escape-markup.ts';
-import { wrap } from '../wrap.ts';
+import { wrap } from '../terminal/wrap.ts';
 import { INK, PAPER, SOFT_INK } from './colours.ts';
 import { element, textAt, widthOf } from './element.ts';
 

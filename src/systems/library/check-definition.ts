@@ -2,9 +2,9 @@
  * Checks what an adapter in JavaScript provides, where no compiler has done it: the definition of the library once, and each node
  * when it starts. Messages name the closest right word.
  */
-import { nearest, suggestion } from '../nearest.ts';
+import { nearest, suggestion } from '../../system-interface/nearest.ts';
 import type { LibraryFeature, LibraryHost, LibraryNode, RaftLibrary } from './library.ts';
-import { ContractError } from './proposals.ts';
+import { ContractError } from './host/proposals.ts';
 
 const MEMBERS: { readonly [member in keyof Required<RaftLibrary>]: true } = {
   name: true, start: true, features: true, isRepeatable: true, fixed: true, shortestElectionTimeoutUs: true, leaderWithinTimeouts: true,

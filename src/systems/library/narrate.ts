@@ -1,8 +1,8 @@
 /** Describes what the nodes of a library do, in the words of Raft where they are the same. */
 import type { NodeId, Effect, NodeEvent } from '../../protocol.ts';
 import { raftNarrator } from '../raft/narrate.ts';
-import { tellCommand } from '../raft/narrate-words.ts';
-import type { Narrator } from '../system.ts';
+import { tellCommand } from '../../consensus/describe/narrate-words.ts';
+import type { Narrator } from '../../system-interface/system.ts';
 import type { LibraryMessageType } from './library.ts';
 import type { Hosted, HostedChange, HostedMessage, HostedRecord, HostedState } from './vocabulary.ts';
 

@@ -2,13 +2,13 @@
 import type { Sink } from '../../base/digest.ts';
 import { hashText } from '../../base/digest.ts';
 import type { Protocol } from '../../protocol.ts';
-import type { RaftSettings } from '../raft/node/settings.ts';
+import type { RaftSettings } from '../../consensus/log/settings.ts';
 import { withRightWord } from './check-definition.ts';
-import { digestBody } from './digest-body.ts';
-import { HostedNode } from './hosted-node.ts';
+import { digestBody } from './host/digest-body.ts';
+import { HostedNode } from './host/hosted-node.ts';
 import type { RaftLibrary } from './library.ts';
-import { Proposals } from './proposals.ts';
-import { recover } from './recovery.ts';
+import { Proposals } from './host/proposals.ts';
+import { recover } from './host/recovery.ts';
 import type { Hosted, HostedChange, HostedMessage, HostedRecord } from './vocabulary.ts';
 
 export function protocolOf(library: RaftLibrary): Protocol<Hosted> {

@@ -3,7 +3,7 @@
  * as in most libraries.
  */
 import type { Timing } from '../../facts/inspect.ts';
-import type { RaftSettings } from '../raft/node/settings.ts';
+import type { RaftSettings } from '../../consensus/log/settings.ts';
 import type { LibraryFeature, LibrarySettings, RaftLibrary } from './library.ts';
 
 const ELECTION_TICKS = 10;

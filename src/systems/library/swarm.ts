@@ -4,11 +4,11 @@
  */
 import { isPlain } from '../../base/equal.ts';
 import type { Json } from '../../kernel/plan.ts';
-import type { RaftSettings } from '../raft/node/settings.ts';
-import { typedSettings } from '../raft/parse.ts';
-import { raftProfiles } from '../raft/profiles.ts';
-import { raftSwarm } from '../raft/swarm.ts';
-import type { Profile, SystemSwarm } from '../system.ts';
+import type { RaftSettings } from '../../consensus/log/settings.ts';
+import { typedSettings } from '../../consensus/plans/parse.ts';
+import { raftProfiles } from '../../consensus/plans/profiles.ts';
+import { raftSwarm } from '../../consensus/plans/swarm.ts';
+import type { Profile, SystemSwarm } from '../../system-interface/system.ts';
 import type { LibraryFeature, RaftLibrary } from './library.ts';
 import { fitSettings, hasMembership } from './settings.ts';
 import type { Hosted } from './vocabulary.ts';

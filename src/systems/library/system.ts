@@ -1,8 +1,8 @@
 /** Makes a system under test from a Raft library. docs/libraries.md shows how. */
-import { defineConsensusSystem } from '../consensus/define.ts';
-import { checkPlan, parseCommand, parseOperation, parseSettings } from '../raft/parse.ts';
-import { raftSimplifications, renamedPlan, simplerCommands, withoutNode } from '../raft/simpler.ts';
-import type { System } from '../system.ts';
+import { defineConsensusSystem } from '../../consensus/define.ts';
+import { checkPlan, parseCommand, parseOperation, parseSettings } from '../../consensus/plans/parse.ts';
+import { raftSimplifications, renamedPlan, simplerCommands, withoutNode } from '../../consensus/plans/simpler.ts';
+import type { System } from '../../system-interface/system.ts';
 import { checkDefinition } from './check-definition.ts';
 import { libraryContract } from './contract.ts';
 import { canReach } from './goals.ts';

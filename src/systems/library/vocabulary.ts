@@ -4,10 +4,10 @@
  */
 import type { Configuration, NodeState } from '../../facts/contract.ts';
 import type { Effect, NodeEvent, NodeId } from '../../protocol.ts';
-import type { Command, Request, Result } from '../raft/node/command.ts';
-import type { Entry } from '../raft/node/entry.ts';
-import type { Log } from '../raft/node/log.ts';
-import type { RaftSettings } from '../raft/node/settings.ts';
+import type { Command, Request, Result } from '../../consensus/log/command.ts';
+import type { Entry } from '../../consensus/log/entry.ts';
+import type { Log } from '../../consensus/log/log.ts';
+import type { RaftSettings } from '../../consensus/log/settings.ts';
 import type { LibraryMessageType, LibrarySnapshot } from './library.ts';
 
 export interface Hosted {

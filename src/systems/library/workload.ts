@@ -1,8 +1,8 @@
 /** The requests of clients: those of Raft. Without ReadIndex, tests after the heal read through the log. */
 import type { Workload } from '../../kernel/workload.ts';
-import type { RaftSettings } from '../raft/node/settings.ts';
-import { raftWorkload } from '../raft/workload.ts';
-import type { Parsed } from '../system.ts';
+import type { RaftSettings } from '../../consensus/log/settings.ts';
+import { raftWorkload } from '../../consensus/clients/workload.ts';
+import type { Parsed } from '../../system-interface/system.ts';
 import type { LibraryFeature } from './library.ts';
 
 export function libraryWorkload(mix: unknown, settings: RaftSettings | undefined, features: readonly LibraryFeature[]): Parsed<Workload> {

@@ -1,11 +1,11 @@
 /** Describes messages, requests and steps for reports. Messages are shown as the programs print them, shortened. */
 import type { Change } from '../../kernel/trace.ts';
-import type { FileRecord } from '../../programs/files/files.ts';
-import type { ChangeTeller, Narrator } from '../system.ts';
-import { exactJsonText } from './exact-json.ts';
-import { Memory } from './memory.ts';
+import type { FileRecord } from '../../runtimes/files/files.ts';
+import type { ChangeTeller, Narrator } from '../../system-interface/system.ts';
+import { exactJsonText } from './node/exact-json.ts';
+import { Memory } from './node/memory.ts';
 import { isService } from './names.ts';
-import { readMessage } from './protocol-message.ts';
+import { readMessage } from './node/protocol-message.ts';
 import type { JsonObject, Maelstrom, NodeMessage } from './vocabulary.ts';
 
 /** The most lines of a program's error output that are shown of one step. */

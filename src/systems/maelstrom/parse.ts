@@ -2,8 +2,8 @@
 import { z } from 'zod';
 import { TRANSACTION_LEVELS } from '../../history/transactions/transaction-levels.ts';
 import type { Json } from '../../kernel/plan.ts';
-import { parsedBy } from '../parse.ts';
-import type { Parsed } from '../system.ts';
+import { parsedBy } from '../../system-interface/parse.ts';
+import type { Parsed } from '../../system-interface/system.ts';
 import { TOPOLOGIES } from './topology.ts';
 import { type ClientCommand, type JsonObject, type MaelstromSettings, NEMESES } from './vocabulary.ts';
 import { WORKLOAD_NAMES } from './workloads/workload-names.ts';

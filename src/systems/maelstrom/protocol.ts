@@ -1,9 +1,9 @@
 /** The nodes of a cluster: those that run the program, and the one that stands for the services. */
 import { hashText } from '../../base/digest.ts';
-import type { Program } from '../../programs/program.ts';
+import type { Program } from '../../runtimes/program.ts';
 import type { Protocol } from '../../protocol.ts';
-import { ProgramNode } from './program-node.ts';
-import { ServiceNode } from './service-node.ts';
+import { ProgramNode } from './node/program-node.ts';
+import { ServiceNode } from './services/service-node.ts';
 import type { Maelstrom } from './vocabulary.ts';
 
 export function protocolOf(program: Program): Protocol<Maelstrom> {

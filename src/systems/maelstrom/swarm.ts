@@ -1,7 +1,7 @@
 /** How plans are drawn: one profile for each workload. A run has faults only if the setting `nemesis` names some. */
 import type { Fault, Side, WorkloadSettings } from '../../kernel/plan.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
-import type { FaultKind, Profile, SystemSwarm } from '../system.ts';
+import type { FaultKind, Profile, SystemSwarm } from '../../system-interface/system.ts';
 import type { Maelstrom, MaelstromSettings, NemesisName } from './vocabulary.ts';
 import { WORKLOAD_NAMES, type WorkloadName } from './workloads/workload-names.ts';
 import { WORKLOADS } from './workloads/workloads.ts';

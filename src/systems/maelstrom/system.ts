@@ -1,14 +1,14 @@
 /** Makes a system under test from a program that speaks the protocol of Maelstrom. docs/maelstrom.md shows how to use it. */
 import type { Plan } from '../../kernel/plan.ts';
 import type { Point } from '../../kernel/triggers.ts';
-import type { Program } from '../../programs/program.ts';
+import type { Program } from '../../runtimes/program.ts';
 import type { Effect, NodeId } from '../../protocol.ts';
-import { defineSystem, type System } from '../system.ts';
+import { defineSystem, type System } from '../../system-interface/system.ts';
 import { maelstromWorkload } from './clients.ts';
-import { inspectMaelstrom, maelstromCheckers } from './inspect.ts';
+import { inspectMaelstrom, maelstromCheckers } from './checks/inspect.ts';
 import { maelstromNarrator } from './narrate.ts';
 import { parseCommand, parseOperation, parseSettings } from './parse.ts';
-import { ProgramNode } from './program-node.ts';
+import { ProgramNode } from './node/program-node.ts';
 import { protocolOf } from './protocol.ts';
 import { maelstromProfiles, maelstromSwarm } from './swarm.ts';
 import type { Maelstrom, MaelstromSettings } from './vocabulary.ts';

@@ -7,11 +7,11 @@
  * `hardState` record. The node would stop, so the run would not show what silent damage leads to.
  */
 import { at, unreachable } from '../../base/assert.ts';
-import type { Command } from './node/command.ts';
-import { createEntry, type Entry } from './node/entry.ts';
+import type { Command } from '../../consensus/log/command.ts';
+import { createEntry, type Entry } from '../../consensus/log/entry.ts';
 import type { Checkpoint, JournalRecord } from './node/journal.ts';
-import type { Snapshot } from './node/snapshot.ts';
-import type { Value } from './node/value.ts';
+import type { Snapshot } from '../../consensus/log/snapshot.ts';
+import type { Value } from '../../consensus/log/value.ts';
 
 /** See `System.corrupt`. */
 export function corruptRecord(record: JournalRecord, ordinal: number): JournalRecord | null {

@@ -4,8 +4,8 @@
  */
 import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../protocol.ts';
-import { tellCommand, tellPieces } from './narrate-words.ts';
-import type { Entry } from './node/entry.ts';
+import { tellCommand, tellPieces } from '../../consensus/describe/narrate-words.ts';
+import type { Entry } from '../../consensus/log/entry.ts';
 import type {
   AppendEntries, AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, Message, RequestPreVote,
   RequestVote,

@@ -1,9 +1,9 @@
 /**
  * Describes the state of a Raft node in a few lines, for `replay --at`.
  */
-import { tellConfiguration, tellMembership, tellSnapshot } from '../consensus/words.ts';
-import { listOf } from '../words.ts';
-import { tellPieces } from './narrate-words.ts';
+import { tellConfiguration, tellMembership, tellSnapshot } from '../../consensus/describe/words.ts';
+import { listOf } from '../../system-interface/words.ts';
+import { tellPieces } from '../../consensus/describe/narrate-words.ts';
 import type { PendingRead, Progress, RaftState } from './node/state.ts';
 
 export function tellState(state: RaftState): readonly string[] {

@@ -4,12 +4,12 @@
  */
 import { unreachable } from '../../base/assert.ts';
 import type { Answer, Effect, NodeEvent, NodeId } from '../../protocol.ts';
-import { tellSnapshot } from '../consensus/words.ts';
-import type { Narrator } from '../system.ts';
+import { tellSnapshot } from '../../consensus/describe/words.ts';
+import type { Narrator } from '../../system-interface/system.ts';
 import { tellMessage, tellReceived, tellSend } from './narrate-messages.ts';
 import { tellState } from './narrate-state.ts';
-import { inWords, tellCommand, tellEntry } from './narrate-words.ts';
-import type { Outcome, Result } from './node/command.ts';
+import { inWords, tellCommand, tellEntry } from '../../consensus/describe/narrate-words.ts';
+import type { Outcome, Result } from '../../consensus/log/command.ts';
 import type { JournalRecord } from './node/journal.ts';
 import type { Raft, Signal, Term } from './node/state.ts';
 

@@ -6,7 +6,7 @@ import { unreachable } from '../../base/assert.ts';
 import type { Meaning, NodeContract, RequestView } from '../../facts/contract.ts';
 import type { AskedKind, Wanted } from '../../facts/views.ts';
 import type { Call } from '../../history/judge/models.ts';
-import type { Operation } from './node/command.ts';
+import type { Operation } from '../../consensus/log/command.ts';
 import type { Message } from './node/messages.ts';
 import type { Raft } from './node/state.ts';
 

@@ -2,7 +2,7 @@
  * Raft's controls, in the form that the rest of the program uses. Those that must be reported run the correct
  * Raft with faults that Raft does not tolerate.
  */
-import type { Control, FaultKind } from '../system.ts';
+import type { Control, FaultKind } from '../../system-interface/system.ts';
 import { silentControls } from './mutants/silent-controls.ts';
 import { createRaft } from './node/node.ts';
 import { rules } from './node/rules.ts';

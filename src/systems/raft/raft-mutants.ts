@@ -1,5 +1,5 @@
 /** Raft's mutants, in the form that the rest of the program uses. */
-import type { LeftOut, Mutant, Variant } from '../system.ts';
+import type { LeftOut, Mutant, Variant } from '../../system-interface/system.ts';
 import { clientMutants } from './mutants/client-mutants.ts';
 import { electionMutants } from './mutants/election-mutants.ts';
 import { journalMutants } from './mutants/journal-mutants.ts';

@@ -1,22 +1,22 @@
 /**
  * Defines Raft as a system under test.
  */
-import { defineConsensusSystem } from '../consensus/define.ts';
-import type { System } from '../system.ts';
+import { defineConsensusSystem } from '../../consensus/define.ts';
+import type { System } from '../../system-interface/system.ts';
 import { corruptRecord } from './corrupt.ts';
 import { raftNarrator } from './narrate.ts';
 import { createRaft } from './node/node.ts';
 import { rules } from './node/rules.ts';
 import type { Raft } from './node/state.ts';
-import { checkPlan, parseCommand, parseJournal, parseOperation, parseSettings } from './parse.ts';
+import { checkPlan, parseCommand, parseJournal, parseOperation, parseSettings } from '../../consensus/plans/parse.ts';
 import { raftPoints } from './points.ts';
-import { raftFeatures, raftProfiles } from './profiles.ts';
+import { raftFeatures, raftProfiles } from '../../consensus/plans/profiles.ts';
 import { raftContract } from './raft-contract.ts';
 import { raftControls } from './raft-controls.ts';
 import { raftLeftOut, raftMutants } from './raft-mutants.ts';
-import { raftSimplifications, renamedPlan, simplerCommands, withoutNode } from './simpler.ts';
-import { raftSwarm } from './swarm.ts';
-import { raftWorkload } from './workload.ts';
+import { raftSimplifications, renamedPlan, simplerCommands, withoutNode } from '../../consensus/plans/simpler.ts';
+import { raftSwarm } from '../../consensus/plans/swarm.ts';
+import { raftWorkload } from '../../consensus/clients/workload.ts';
 
 export const raftSystem: System = defineConsensusSystem<Raft>({
   name: 'raft',

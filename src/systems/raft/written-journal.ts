@@ -5,8 +5,8 @@
  */
 import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../protocol.ts';
-import type { Problem } from '../system.ts';
-import type { ConfigurationCommand } from './node/command.ts';
+import type { Problem } from '../../system-interface/system.ts';
+import type { ConfigurationCommand } from '../../consensus/log/command.ts';
 import type { JournalRecord } from './node/journal.ts';
 
 /** The records that such a journal can contain. It starts with an empty log, so it has no snapshots. */

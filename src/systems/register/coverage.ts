@@ -6,7 +6,7 @@
 import { hashWords } from '../../base/digest.ts';
 import type { Observer } from '../../kernel/observer.ts';
 import type { NodeId } from '../../protocol.ts';
-import type { CoverageWatch } from '../system.ts';
+import type { CoverageWatch } from '../../system-interface/system.ts';
 import type { Register, RegisterState } from './node.ts';
 
 export function coverRegister(): CoverageWatch {

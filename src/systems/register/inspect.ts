@@ -4,7 +4,7 @@
 import type { CheckerClass, Violation } from '../../facts/checker.ts';
 import type { Moment, Observer } from '../../kernel/observer.ts';
 import type { NodeId } from '../../protocol.ts';
-import type { Inspection } from '../system.ts';
+import type { Inspection } from '../../system-interface/system.ts';
 import type { Register, RegisterCommand, RegisterResult, RegisterSettings, RegisterState } from './node.ts';
 import { registerProbes } from './workload.ts';
 

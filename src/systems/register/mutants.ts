@@ -3,7 +3,7 @@
  * them: one changes the effects that the node returns, the other clears a part of its memory.
  */
 import type { Effect, Protocol } from '../../protocol.ts';
-import type { Mutant } from '../system.ts';
+import type { Mutant } from '../../system-interface/system.ts';
 import { type Register, registerProtocol } from './node.ts';
 
 /** Executes immediately what should wait for a write. */

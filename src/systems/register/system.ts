@@ -6,7 +6,7 @@ import type { Fault, Side } from '../../kernel/plan.ts';
 import type { Change } from '../../kernel/trace.ts';
 import type { Point } from '../../kernel/triggers.ts';
 import type { Effect, Micros } from '../../protocol.ts';
-import { type ChangeTeller, defineSystem, type Narrator, type System, type SystemSwarm } from '../system.ts';
+import { type ChangeTeller, defineSystem, type Narrator, type System, type SystemSwarm } from '../../system-interface/system.ts';
 import { coverRegister } from './coverage.ts';
 import { inspectRegister } from './inspect.ts';
 import { registerMutants } from './mutants.ts';

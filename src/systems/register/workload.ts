@@ -3,8 +3,8 @@
  */
 import { z } from 'zod';
 import type { Workload } from '../../kernel/workload.ts';
-import { parsedBy, parsedEach } from '../parse.ts';
-import type { Parsed } from '../system.ts';
+import { parsedBy, parsedEach } from '../../system-interface/parse.ts';
+import type { Parsed } from '../../system-interface/system.ts';
 import type { RegisterCommand, RegisterRecord, RegisterSettings } from './node.ts';
 
 const value = z.string().min(1).max(1000);

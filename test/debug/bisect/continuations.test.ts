@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { continuations } from '../../../src/debug/bisect/continuations.ts';
-import type { Case } from '../../../src/run/case-type.ts';
+import type { Case } from '../../../src/run/cases/case-type.ts';
 import { chronicle, registerCase } from '../../support/register.ts';
 
 const EVENT = 150;

@@ -7,14 +7,14 @@ import figure8 from '../../../scenarios/figure-8.ts';
 import twoAdds from '../../../scenarios/membership-bug-two-adds.ts';
 import { explain, type Explanation } from '../../../src/debug/explain/explain.ts';
 import { playScenario, type Scenario } from '../../../src/debug/scenario/scenario.ts';
-import { hasNews, storyOf } from '../../../src/report/story.ts';
-import type { Case } from '../../../src/run/case-type.ts';
-import { findProfile } from '../../../src/run/profile.ts';
-import { drawCase } from '../../../src/run/swarm.ts';
+import { hasNews, storyOf } from '../../../src/report/runs/story.ts';
+import type { Case } from '../../../src/run/cases/case-type.ts';
+import { findProfile } from '../../../src/run/plans/profile.ts';
+import { drawCase } from '../../../src/run/plans/swarm.ts';
 import { findTarget } from '../../../src/run/target.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { registerSystem } from '../../../src/systems/register/system.ts';
-import type { System } from '../../../src/systems/system.ts';
+import type { System } from '../../../src/system-interface/system.ts';
 import { failingCases } from '../../support/failing-cases.ts';
 
 function explained(testCase: Case, system: System = raftSystem, checker?: string): Explanation {

@@ -8,8 +8,8 @@ import { get, put } from '../../../src/debug/scenario/commands.ts';
 import type { ScenarioResult } from '../../../src/debug/scenario/result.ts';
 import { playScenario } from '../../../src/debug/scenario/scenario.ts';
 import type { ScenarioWorld } from '../../../src/debug/scenario/scenario-world.ts';
-import { formatCase, parseCase } from '../../../src/run/case.ts';
-import type { Case } from '../../../src/run/case-type.ts';
+import { formatCase, parseCase } from '../../../src/run/cases/case.ts';
+import type { Case } from '../../../src/run/cases/case-type.ts';
 import { run } from '../../../src/run/run.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 

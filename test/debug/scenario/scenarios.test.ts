@@ -5,7 +5,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { ScenarioResult } from '../../../src/debug/scenario/result.ts';
 import { playScenario, type Scenario } from '../../../src/debug/scenario/scenario.ts';
-import { formatCase, parseCase } from '../../../src/run/case.ts';
+import { formatCase, parseCase } from '../../../src/run/cases/case.ts';
 import { run } from '../../../src/run/run.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 

@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { present } from '../../../src/base/assert.ts';
 import { complications } from '../../../src/debug/shrink/lenses.ts';
 import { type Place, simpler, START } from '../../../src/debug/shrink/one-by-one.ts';
-import { parseCase } from '../../../src/run/case.ts';
-import type { Case } from '../../../src/run/case-type.ts';
-import { findProfile } from '../../../src/run/profile.ts';
+import { parseCase } from '../../../src/run/cases/case.ts';
+import type { Case } from '../../../src/run/cases/case-type.ts';
+import { findProfile } from '../../../src/run/plans/profile.ts';
 import { run } from '../../../src/run/run.ts';
-import { drawCase } from '../../../src/run/swarm.ts';
+import { drawCase } from '../../../src/run/plans/swarm.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 
 const profile = (name: string) => present(findProfile(raftSystem, name), name);

@@ -10,10 +10,10 @@ import { shrinkCase } from '../../../src/debug/shrink/shrink-case.ts';
 import { withoutNode } from '../../../src/debug/shrink/without-node.ts';
 import { writeOut } from '../../../src/debug/shrink/write-out.ts';
 import type { Fault } from '../../../src/kernel/plan.ts';
-import { formatCase, parseCase } from '../../../src/run/case.ts';
-import type { Case } from '../../../src/run/case-type.ts';
+import { formatCase, parseCase } from '../../../src/run/cases/case.ts';
+import type { Case } from '../../../src/run/cases/case-type.ts';
 import { run } from '../../../src/run/run.ts';
-import { drawCase } from '../../../src/run/swarm.ts';
+import { drawCase } from '../../../src/run/plans/swarm.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { firstHarm, known } from '../../support/failing.ts';
 

@@ -6,7 +6,7 @@ import { at } from '../../../src/base/assert.ts';
 import type { Conversation, FailingCase } from '../../../src/debug/shrink/conversation.ts';
 import { decisions } from '../../../src/debug/shrink/lenses.ts';
 import { reduce } from '../../../src/debug/shrink/reduce.ts';
-import { drawCase } from '../../../src/run/swarm.ts';
+import { drawCase } from '../../../src/run/plans/swarm.ts';
 import { registerSystem } from '../../../src/systems/register/system.ts';
 
 const drawn = drawCase(registerSystem, at(registerSystem.profiles, 0), 1, 'rule', {});

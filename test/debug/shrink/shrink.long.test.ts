@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { shrinkCase } from '../../../src/debug/shrink/shrink-case.ts';
-import { parseCase } from '../../../src/run/case.ts';
-import type { Case } from '../../../src/run/case-type.ts';
+import { parseCase } from '../../../src/run/cases/case.ts';
+import type { Case } from '../../../src/run/cases/case-type.ts';
 import { run } from '../../../src/run/run.ts';
 import { findTarget } from '../../../src/run/target.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';

@@ -6,7 +6,7 @@ import { presentElectionTimeouts } from '../../../src/report/experiments/electio
 import { msText, plainMs, type Presentation, usText } from '../../../src/report/experiments/presentation.ts';
 import { csvText, experimentPage, experimentText } from '../../../src/report/experiments/render.ts';
 import { spanText } from '../../../src/report/experiments/timing.ts';
-import { PLAIN } from '../../../src/report/paint.ts';
+import { PLAIN } from '../../../src/report/terminal/paint.ts';
 
 const EVIL = '<img src=x onerror="alert(1)">, "quoted"\nline';
 

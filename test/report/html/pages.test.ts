@@ -2,18 +2,18 @@
 
 import { describe, expect, test } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
-import { CampaignFold } from '../../../src/campaign/fold.ts';
-import { type MutantsResult, parseMutantsResult } from '../../../src/campaign/mutants-result.ts';
-import { type CampaignRecord, formatRecord, parseRecord } from '../../../src/campaign/record.ts';
-import { summarise } from '../../../src/campaign/summary.ts';
+import { CampaignFold } from '../../../src/campaign/results/fold.ts';
+import { type MutantsResult, parseMutantsResult } from '../../../src/campaign/results/mutants-result.ts';
+import { type CampaignRecord, formatRecord, parseRecord } from '../../../src/campaign/results/record.ts';
+import { summarise } from '../../../src/campaign/results/summary.ts';
 import { campaignPage } from '../../../src/report/html/campaign-page.ts';
 import { COPY_SCRIPT } from '../../../src/report/html/copy-button.ts';
 import { corpusPage } from '../../../src/report/html/corpus-page.ts';
 import { mutantsPage } from '../../../src/report/html/mutants-page.ts';
 import { hrefOf } from '../../../src/report/html/parts.ts';
-import type { Case } from '../../../src/run/case-type.ts';
+import type { Case } from '../../../src/run/cases/case-type.ts';
 import { figuresOf } from '../../../src/run/kills.ts';
-import { drawCase } from '../../../src/run/swarm.ts';
+import { drawCase } from '../../../src/run/plans/swarm.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { HOSTILE, hostile, record } from '../../support/campaign-record.ts';
 

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { Fault } from '../../../src/kernel/plan.ts';
 import { availableFaults } from '../../../src/report/recording/available-faults.ts';
 import { recordRun } from '../../../src/report/recording/record-run.ts';
-import type { Case } from '../../../src/run/case-type.ts';
+import type { Case } from '../../../src/run/cases/case-type.ts';
 import { registerSystem } from '../../../src/systems/register/system.ts';
 import { registerCase } from '../../support/register.ts';
 

@@ -5,7 +5,7 @@ import { packRecording } from '../../../src/report/recording/pack.ts';
 import { recordRun } from '../../../src/report/recording/record-run.ts';
 import type { RunView } from '../../../src/report/recording/run-view.ts';
 import { unpackRecording } from '../../../src/report/recording/unpack.ts';
-import type { NodePicture } from '../../../src/systems/picture.ts';
+import type { NodePicture } from '../../../src/system-interface/picture.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { registerSystem } from '../../../src/systems/register/system.ts';
 import { RAFT_CASES } from '../../support/recorded.ts';

@@ -5,11 +5,11 @@ import { present } from '../../../src/base/assert.ts';
 import type { Moment, Observer } from '../../../src/kernel/observer.ts';
 import { recordRun } from '../../../src/report/recording/record-run.ts';
 import type { RunView } from '../../../src/report/recording/run-view.ts';
-import type { Case } from '../../../src/run/case-type.ts';
+import type { Case } from '../../../src/run/cases/case-type.ts';
 import { run } from '../../../src/run/run.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { registerSystem } from '../../../src/systems/register/system.ts';
-import type { System } from '../../../src/systems/system.ts';
+import type { System } from '../../../src/system-interface/system.ts';
 import { RAFT_CASES } from '../../support/recorded.ts';
 import { registerStorm } from '../../support/register.ts';
 

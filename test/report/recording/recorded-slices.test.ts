@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { explain } from '../../../src/debug/explain/explain.ts';
 import { recordRun } from '../../../src/report/recording/record-run.ts';
-import { hasNews } from '../../../src/report/story.ts';
+import { hasNews } from '../../../src/report/runs/story.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { firstHarm } from '../../support/failing.ts';
 

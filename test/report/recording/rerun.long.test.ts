@@ -9,8 +9,8 @@ import { availableFaults } from '../../../src/report/recording/available-faults.
 import { recordRun } from '../../../src/report/recording/record-run.ts';
 import { withFault, withOtherLuck, withoutStop } from '../../../src/report/recording/rerun.ts';
 import type { RunView } from '../../../src/report/recording/run-view.ts';
-import { formatCase, parseCase } from '../../../src/run/case.ts';
-import type { Case } from '../../../src/run/case-type.ts';
+import { formatCase, parseCase } from '../../../src/run/cases/case.ts';
+import type { Case } from '../../../src/run/cases/case-type.ts';
 import { run } from '../../../src/run/run.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { failingRun, raftSeed } from '../../support/recorded.ts';

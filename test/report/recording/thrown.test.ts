@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { present } from '../../../src/base/assert.ts';
 import { recordRun } from '../../../src/report/recording/record-run.ts';
 import { registerSystem } from '../../../src/systems/register/system.ts';
-import type { System } from '../../../src/systems/system.ts';
+import type { System } from '../../../src/system-interface/system.ts';
 import { registerCase } from '../../support/register.ts';
 
 const { protocol } = registerSystem;

@@ -1,9 +1,9 @@
 // Mistakes in adapters that are written in JavaScript, where no compiler finds them.
 import { expect, test } from 'vitest';
 import { present } from '../../../src/base/assert.ts';
-import { findProfile } from '../../../src/run/profile.ts';
+import { findProfile } from '../../../src/run/plans/profile.ts';
 import { run } from '../../../src/run/run.ts';
-import { drawCase } from '../../../src/run/swarm.ts';
+import { drawCase } from '../../../src/run/plans/swarm.ts';
 import type { LibraryHost, LibraryNode, RaftLibrary } from '../../../src/systems/library/library.ts';
 import { SmallNode, smallRaft } from './small-raft.ts';
 

@@ -1,9 +1,9 @@
 // Leaders that continue in their term after a restart, as those of openraft do.
 import { expect, test } from 'vitest';
 import { present } from '../../../src/base/assert.ts';
-import { findProfile } from '../../../src/run/profile.ts';
+import { findProfile } from '../../../src/run/plans/profile.ts';
 import { run } from '../../../src/run/run.ts';
-import { drawCase } from '../../../src/run/swarm.ts';
+import { drawCase } from '../../../src/run/plans/swarm.ts';
 import type { LibraryFeature, LibraryHost, RecoveredDisk } from '../../../src/systems/library/library.ts';
 import { SmallNode, type SmallRaft, smallRaft } from './small-raft.ts';
 

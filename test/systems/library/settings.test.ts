@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defaultSettings } from '../../../src/systems/raft/node/settings.ts';
+import { defaultSettings } from '../../../src/consensus/log/settings.ts';
 import { fitSettings, libraryTiming } from '../../../src/systems/library/settings.ts';
 
 const withTimeout = (electionTimeoutMinUs: number) => ({ ...defaultSettings, electionTimeoutMinUs, electionTimeoutMaxUs: 2 * electionTimeoutMinUs });

@@ -2,7 +2,7 @@
 import { Node } from '../../../examples/libraries/javascript/raft.js';
 import { raftLibrary } from '../../../src/systems/library/system.ts';
 import type { LibraryHost, LibraryMembers, LibraryNode, RaftLibrary } from '../../../src/systems/library/library.ts';
-import type { System } from '../../../src/systems/system.ts';
+import type { System } from '../../../src/system-interface/system.ts';
 
 export const SmallNode = Node as new (host: LibraryHost) => SmallRaft;
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { corruptRecord } from '../../../src/systems/raft/corrupt.ts';
-import type { Command } from '../../../src/systems/raft/node/command.ts';
-import { createEntry } from '../../../src/systems/raft/node/entry.ts';
+import type { Command } from '../../../src/consensus/log/command.ts';
+import { createEntry } from '../../../src/consensus/log/entry.ts';
 import { type JournalRecord, recover } from '../../../src/systems/raft/node/journal.ts';
-import type { Snapshot } from '../../../src/systems/raft/node/snapshot.ts';
+import type { Snapshot } from '../../../src/consensus/log/snapshot.ts';
 
 const put: Command = { type: 'put', key: 'x', value: 'a' };
 const inSession: Command = { type: 'inSession', session: 3, sequence: 1, unanswered: 1, operation: { type: 'append', key: 'x', value: 1 } };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { raftWorkload } from '../../../src/systems/raft/workload.ts';
+import { raftWorkload } from '../../../src/consensus/clients/workload.ts';
 
 test.each([1, 3, 10])('at the end of a run with %i keys, clients read all of them', (keys) => {
   const workload = raftWorkload({ keys, readPpm: 0 });

@@ -6,7 +6,7 @@ import {
   takeSnapshot, transferLeadership,
 } from '../../../src/debug/scenario/commands.ts';
 import { raftNarrator } from '../../../src/systems/raft/narrate.ts';
-import { createEntry } from '../../../src/systems/raft/node/entry.ts';
+import { createEntry } from '../../../src/consensus/log/entry.ts';
 import type { AppendEntries, AppendEntriesReply } from '../../../src/systems/raft/node/messages.ts';
 import { chunk, received, slot, snapshotOf } from '../../support/raft-cluster.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { defaultSettings } from '../../../src/systems/raft/node/settings.ts';
-import { parseSettings } from '../../../src/systems/raft/parse.ts';
+import { defaultSettings } from '../../../src/consensus/log/settings.ts';
+import { parseSettings } from '../../../src/consensus/plans/parse.ts';
 
 test('settings that were saved before there was PreVote and CheckQuorum have both off', () => {
   const { preVote: _preVote, checkQuorum: _checkQuorum, ...older } = defaultSettings;

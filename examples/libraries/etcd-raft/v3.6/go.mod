@@ -13,4 +13,4 @@ require (
 	google.golang.org/protobuf v1.33.0 // indirect
 )
 
-replace whitewater => ../../../../src/foreign/adapters/go
+replace whitewater => ../../../../sdk/go

@@ -1,10 +1,10 @@
 /** Makes a system under test from a shared library. */
 import type { LibraryFeature, RaftLibrary } from '../library.ts';
 import { raftLibrary } from '../system.ts';
-import type { System } from '../../system.ts';
-import { type Channel, firstCall, LoadFailure } from './channel.ts';
+import type { System } from '../../../system-interface/system.ts';
+import { type Channel, firstCall, LoadFailure } from '../../../runtimes/binary-interface/channel.ts';
 import { Connection, ForeignNode } from './foreign-node.ts';
-import { EVENT, WIRE_VERSION } from './wire.ts';
+import { EVENT, WIRE_VERSION } from '../../../runtimes/binary-interface/wire.ts';
 
 /** In the order of their bits. */
 const FEATURES: readonly LibraryFeature[] = [

@@ -1,12 +1,12 @@
 /** A node of a foreign library. It translates the calls of the host into requests, and the answers into calls of the host. */
 import { at } from '../../../base/assert.ts';
 import type { NodeId } from '../../../protocol.ts';
-import { ContractError } from '../proposals.ts';
+import { ContractError } from '../host/proposals.ts';
 import {
   type LibraryHost, type LibraryMembers, type LibraryNode, type LibraryRecord, type LibrarySnapshot, type LibraryStatus, MESSAGE_TYPES,
 } from '../library.ts';
-import { type Channel, LibraryFailure, located } from './channel.ts';
-import { AnswerReader, EFFECT, EVENT, RequestWriter } from './wire.ts';
+import { type Channel, LibraryFailure, located } from '../../../runtimes/binary-interface/channel.ts';
+import { AnswerReader, EFFECT, EVENT, RequestWriter } from '../../../runtimes/binary-interface/wire.ts';
 
 const ROLES = ['follower', 'candidate', 'leader', 'preCandidate'] as const;
 

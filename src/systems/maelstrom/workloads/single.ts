@@ -1,6 +1,6 @@
 /** Workloads in which each request is answered by itself: `echo` and `unique-ids`. */
 import { dataOfJson } from '../../../history/formats/data.ts';
-import { exactJsonText } from '../exact-json.ts';
+import { exactJsonText } from '../node/exact-json.ts';
 import type { MaelstromWorkload } from './workload.ts';
 
 export const echo: MaelstromWorkload = {

@@ -3,7 +3,7 @@ import type { Data } from '../../../history/formats/data.ts';
 import type { RecordedOperation } from '../../../history/formats/recording.ts';
 import type { HistoryModelName } from '../../../history/verdicts/model-names.ts';
 import type { Draw } from '../../../kernel/choices.ts';
-import type { Finding } from '../finding.ts';
+import type { Finding } from '../checks/finding.ts';
 import type { JsonObject } from '../vocabulary.ts';
 
 export interface MaelstromWorkload {

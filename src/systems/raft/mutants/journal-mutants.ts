@@ -4,8 +4,8 @@
  */
 import type { Damaged } from '../../../protocol.ts';
 import type { JournalRecord } from '../node/journal.ts';
-import { Log } from '../node/log.ts';
-import type { LogIndex } from '../node/position.ts';
+import { Log } from '../../../consensus/log/log.ts';
+import type { LogIndex } from '../../../consensus/log/position.ts';
 import { rewrite, rewriteRecords } from './common-bugs.ts';
 import { type Journal, type Recalled, sharing } from './raft-variant.ts';
 

@@ -1,5 +1,5 @@
 /** Bugs in membership changes: Raft §6; dissertation ch. 4. */
-import { type Configuration, isVoter } from '../node/configuration.ts';
+import { type Configuration, isVoter } from '../../../consensus/log/configuration.ts';
 import { rules } from '../node/rules.ts';
 import { sharing } from './raft-variant.ts';
 

@@ -8,7 +8,7 @@ import type { Damaged, Effect, NodeEvent, Protocol } from '../../../protocol.ts'
 import type { JournalRecord } from '../node/journal.ts';
 import { createRaft } from '../node/node.ts';
 import { type Rules, rules } from '../node/rules.ts';
-import type { RaftSettings } from '../node/settings.ts';
+import type { RaftSettings } from '../../../consensus/log/settings.ts';
 import type { Raft, RaftState } from '../node/state.ts';
 
 /** Raft with one thing changed. */

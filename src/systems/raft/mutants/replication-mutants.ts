@@ -1,5 +1,5 @@
 /** Bugs in replication and commitment: Raft §5.3 and §5.4.2. */
-import type { LogIndex } from '../node/position.ts';
+import type { LogIndex } from '../../../consensus/log/position.ts';
 import { quorumReached } from '../node/quorum.ts';
 import { rules } from '../node/rules.ts';
 import type { RaftState } from '../node/state.ts';

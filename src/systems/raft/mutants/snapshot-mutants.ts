@@ -1,5 +1,5 @@
 /** Bugs in snapshots: Raft §7; dissertation ch. 5. */
-import type { Log } from '../node/log.ts';
+import type { Log } from '../../../consensus/log/log.ts';
 import type { AppendEntries } from '../node/messages.ts';
 import { rules, type Rules } from '../node/rules.ts';
 import type { RaftState } from '../node/state.ts';

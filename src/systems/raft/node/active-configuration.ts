@@ -3,10 +3,10 @@
  * entry is truncated (Raft §6, diss. §4.1). `membership-changes.ts` makes changes.
  */
 import type { NodeId } from '../../../protocol.ts';
-import { type Adopted, type Configuration, membersOf } from './configuration.ts';
-import type { Entry } from './entry.ts';
+import { type Adopted, type Configuration, membersOf } from '../../../consensus/log/configuration.ts';
+import type { Entry } from '../../../consensus/log/entry.ts';
 import { noteAnswers } from './heartbeat-rounds.ts';
-import type { LogIndex } from './position.ts';
+import type { LogIndex } from '../../../consensus/log/position.ts';
 import { progressOf } from './quorum.ts';
 import type { Rules } from './rules.ts';
 import type { Progress, RaftState } from './state.ts';

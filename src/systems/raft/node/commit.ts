@@ -3,11 +3,11 @@
  * entries. Followers learn the commit index in `replication.ts`.
  */
 import type { Answer } from '../../../protocol.ts';
-import type { Result } from './command.ts';
+import type { Result } from '../../../consensus/log/command.ts';
 import { type Effects, reply } from './effects.ts';
-import type { Entry } from './entry.ts';
+import type { Entry } from '../../../consensus/log/entry.ts';
 import { quorumReached } from './quorum.ts';
-import { refuse } from './refusals.ts';
+import { refuse } from '../../../consensus/log/refusals.ts';
 import type { Rules } from './rules.ts';
 import type { RaftState, Signal } from './state.ts';
 import type { Applied } from './state-machine.ts';

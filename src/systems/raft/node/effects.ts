@@ -3,7 +3,7 @@
  * always the same are created once.
  */
 import type { Answer, Effect, NodeId, RequestId } from '../../../protocol.ts';
-import type { Result } from './command.ts';
+import type { Result } from '../../../consensus/log/command.ts';
 import type { JournalRecord } from './journal.ts';
 import type { Message } from './messages.ts';
 import type { Raft, RaftState } from './state.ts';

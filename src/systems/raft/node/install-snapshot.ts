@@ -10,11 +10,11 @@ import { checkpoint } from './compaction.ts';
 import { type Effects, nothing, replyOnceDurable } from './effects.ts';
 import { followerThatAnswers } from './heartbeat-rounds.ts';
 import type { InstallSnapshot, InstallSnapshotReply } from './messages.ts';
-import type { LogIndex } from './position.ts';
+import type { LogIndex } from '../../../consensus/log/position.ts';
 import { appendEntries, noRound } from './replication.ts';
 import type { Rules } from './rules.ts';
 import { replicateTo, sendChunk } from './send-snapshot.ts';
-import { createSnapshot, type Snapshot, type SnapshotHeader } from './snapshot.ts';
+import { createSnapshot, type Snapshot, type SnapshotHeader } from '../../../consensus/log/snapshot.ts';
 import type { RaftState, Reception } from './state.ts';
 import { followLeader } from './terms.ts';
 

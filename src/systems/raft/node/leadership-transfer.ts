@@ -4,11 +4,11 @@
  * timeout, the leader continues.
  */
 import type { NodeId, RequestId } from '../../../protocol.ts';
-import { isVoter } from './configuration.ts';
+import { isVoter } from '../../../consensus/log/configuration.ts';
 import { type Effects, reply, send } from './effects.ts';
 import type { TimeoutNow } from './messages.ts';
 import { progressOf } from './quorum.ts';
-import { type Refusal, refuse } from './refusals.ts';
+import { type Refusal, refuse } from '../../../consensus/log/refusals.ts';
 import type { Rules } from './rules.ts';
 import type { RaftState } from './state.ts';
 

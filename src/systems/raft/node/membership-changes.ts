@@ -5,11 +5,11 @@
  * keeps track of the configuration that a node uses.
  */
 import type { RequestId } from '../../../protocol.ts';
-import type { ConfigurationCommand } from './command.ts';
-import type { Configuration } from './configuration.ts';
+import type { ConfigurationCommand } from '../../../consensus/log/command.ts';
+import type { Configuration } from '../../../consensus/log/configuration.ts';
 import { type Effects, reply } from './effects.ts';
 import { progressOf } from './quorum.ts';
-import { type Refusal, refuse } from './refusals.ts';
+import { type Refusal, refuse } from '../../../consensus/log/refusals.ts';
 import { appendEntriesToAll, appendToOwnLog } from './replication.ts';
 import type { Rules } from './rules.ts';
 import type { Change } from './rules/membership-rules.ts';

@@ -5,9 +5,9 @@
  * their part in a digest.
  */
 import type { NodeId } from '../../../protocol.ts';
-import type { Entry } from './entry.ts';
-import type { LogIndex, Term } from './position.ts';
-import type { Piece, SnapshotHeader } from './snapshot.ts';
+import type { Entry } from '../../../consensus/log/entry.ts';
+import type { LogIndex, Term } from '../../../consensus/log/position.ts';
+import type { Piece, SnapshotHeader } from '../../../consensus/log/snapshot.ts';
 
 /** Asks for a vote. Raft §5.2, raft.tla RequestVoteRequest. */
 export interface RequestVote {

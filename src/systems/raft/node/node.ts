@@ -20,7 +20,7 @@ import type { BootContext, Booted, NodeEvent, NodeId, Protocol, RequestId } from
 import { adopted, readConfigurations, takeEffect } from './active-configuration.ts';
 import { checkQuorum } from './check-quorum.ts';
 import { clientRequest } from './client-requests.ts';
-import type { Command, Request } from './command.ts';
+import type { Command, Request } from '../../../consensus/log/command.ts';
 import { handleOwnWrite } from './commit.ts';
 import { handleSnapshotSaved, takeSnapshot } from './compaction.ts';
 import { type Effects, reply } from './effects.ts';

@@ -3,7 +3,7 @@
  * a majority is, and who votes.
  */
 import type { NodeId } from '../../../protocol.ts';
-import type { Adopted } from './configuration.ts';
+import type { Adopted } from '../../../consensus/log/configuration.ts';
 import type { Rules } from './rules.ts';
 import type { Progress, RaftState } from './state.ts';
 

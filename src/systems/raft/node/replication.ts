@@ -6,15 +6,15 @@
  */
 import type { NodeId } from '../../../protocol.ts';
 import { noteAppended, noteTruncated } from './active-configuration.ts';
-import type { Command } from './command.ts';
+import type { Command } from '../../../consensus/log/command.ts';
 import { advanceCommitIndex, applyCommitted } from './commit.ts';
 import { type Effects, nothing, persist, replyOnceDurable, send } from './effects.ts';
-import { createEntry, type Entry } from './entry.ts';
+import { createEntry, type Entry } from '../../../consensus/log/entry.ts';
 import { beginRound, followerThatAnswers } from './heartbeat-rounds.ts';
 import type { JournalRecord } from './journal.ts';
 import { logTime } from './log-clock.ts';
 import type { AppendEntries, AppendEntriesReply } from './messages.ts';
-import type { LogIndex } from './position.ts';
+import type { LogIndex } from '../../../consensus/log/position.ts';
 import type { Rules } from './rules.ts';
 import { replicateTo, sendSnapshot } from './send-snapshot.ts';
 import type { Progress, RaftState } from './state.ts';

@@ -5,8 +5,8 @@
  */
 import { hashWords } from '../../../base/digest.ts';
 import type { Micros } from '../../../protocol.ts';
-import type { Result, SessionId } from './command.ts';
-import type { SessionPiece } from './snapshot.ts';
+import type { Result, SessionId } from '../../../consensus/log/command.ts';
+import type { SessionPiece } from '../../../consensus/log/snapshot.ts';
 
 export interface Session {
   readonly id: SessionId;

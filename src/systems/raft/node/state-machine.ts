@@ -5,14 +5,14 @@
  */
 import { unreachable } from '../../../base/assert.ts';
 import type { Micros } from '../../../protocol.ts';
-import type { InSession, Outcome, Result } from './command.ts';
-import type { Entry } from './entry.ts';
-import { KeyValueStore, type StoreRules } from './key-value-store.ts';
-import type { LogIndex } from './position.ts';
-import type { Refusal } from './refusals.ts';
+import type { InSession, Outcome, Result } from '../../../consensus/log/command.ts';
+import type { Entry } from '../../../consensus/log/entry.ts';
+import { KeyValueStore, type StoreRules } from '../../../consensus/log/key-value-store.ts';
+import type { LogIndex } from '../../../consensus/log/position.ts';
+import type { Refusal } from '../../../consensus/log/refusals.ts';
 import { type Session, Sessions, type Standing } from './sessions.ts';
-import type { RaftSettings } from './settings.ts';
-import type { Piece } from './snapshot.ts';
+import type { RaftSettings } from '../../../consensus/log/settings.ts';
+import type { Piece } from '../../../consensus/log/snapshot.ts';
 
 /**
  * The result of applying an entry. `repeats` has the result of the first attempt. Neither `repeats` nor

@@ -3,14 +3,14 @@
  * `protocol.ts`. This file contains only declarations. Start reading at `node.ts`.
  */
 import type { Effect, Micros, NodeId, RequestId } from '../../../protocol.ts';
-import type { Command, Read, Request, Result } from './command.ts';
-import type { Adopted } from './configuration.ts';
+import type { Command, Read, Request, Result } from '../../../consensus/log/command.ts';
+import type { Adopted } from '../../../consensus/log/configuration.ts';
 import type { JournalRecord } from './journal.ts';
-import type { Log } from './log.ts';
+import type { Log } from '../../../consensus/log/log.ts';
 import type { Message } from './messages.ts';
-import type { LogIndex, Term } from './position.ts';
-import type { RaftSettings } from './settings.ts';
-import type { Piece, Snapshot, SnapshotHeader } from './snapshot.ts';
+import type { LogIndex, Term } from '../../../consensus/log/position.ts';
+import type { RaftSettings } from '../../../consensus/log/settings.ts';
+import type { Piece, Snapshot, SnapshotHeader } from '../../../consensus/log/snapshot.ts';
 import type { StateMachine } from './state-machine.ts';
 
 export type { LogIndex, Term };

@@ -1,10 +1,10 @@
 /** The size of messages, and how messages and results enter a digest. `messages.ts` explains the fields of messages. */
 import { unreachable } from '../../../base/assert.ts';
 import { combined, digestJson, type Sink } from '../../../base/digest.ts';
-import type { Result } from './command.ts';
-import type { Entry } from './entry.ts';
+import type { Result } from '../../../consensus/log/command.ts';
+import type { Entry } from '../../../consensus/log/entry.ts';
 import type { Message } from './messages.ts';
-import { hashPiece, hashSnapshot, headerBytes, type Piece, pieceBytes } from './snapshot.ts';
+import { hashPiece, hashSnapshot, headerBytes, type Piece, pieceBytes } from '../../../consensus/log/snapshot.ts';
 
 /**
  * The approximate size in a compact binary encoding: one byte for the type, four for each number, one for

@@ -1,12 +1,12 @@
 // Libraries that speak the binary interface, without any foreign code: the channel answers itself.
 import { expect, test } from 'vitest';
 import { present } from '../../../../src/base/assert.ts';
-import { findProfile } from '../../../../src/run/profile.ts';
+import { findProfile } from '../../../../src/run/plans/profile.ts';
 import { run } from '../../../../src/run/run.ts';
-import { drawCase } from '../../../../src/run/swarm.ts';
-import type { Channel } from '../../../../src/systems/library/binary/channel.ts';
+import { drawCase } from '../../../../src/run/plans/swarm.ts';
+import type { Channel } from '../../../../src/runtimes/binary-interface/channel.ts';
 import { foreignLibrary } from '../../../../src/systems/library/binary/foreign-library.ts';
-import { EFFECT, EVENT, RequestWriter, WIRE_VERSION } from '../../../../src/systems/library/binary/wire.ts';
+import { EFFECT, EVENT, RequestWriter, WIRE_VERSION } from '../../../../src/runtimes/binary-interface/wire.ts';
 
 /** A library whose nodes only count their starts, as a value on their disks. `requests` gets the event `start` of each node. */
 function counting(requests: Uint8Array[], describeMore: (answer: RequestWriter) => void = () => {}): Channel {

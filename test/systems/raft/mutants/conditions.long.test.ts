@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { present } from '../../../../src/base/assert.ts';
 import type { Plan } from '../../../../src/kernel/plan.ts';
 import { reaches } from '../../../../src/run/kills.ts';
-import { findProfile } from '../../../../src/run/profile.ts';
+import { findProfile } from '../../../../src/run/plans/profile.ts';
 import { run } from '../../../../src/run/run.ts';
-import { drawCase } from '../../../../src/run/swarm.ts';
+import { drawCase } from '../../../../src/run/plans/swarm.ts';
 import { raftSystem } from '../../../../src/systems/raft/system.ts';
 
 const SEEDS = Array.from({ length: 500 }, (_, seed) => seed);

@@ -2,15 +2,15 @@
 
 import { expect, test } from 'vitest';
 import { present } from '../../../../src/base/assert.ts';
-import { type Answer, packAnswer, unpackAnswer } from '../../../../src/cli/queue/wire.ts';
+import { type Answer, packAnswer, unpackAnswer } from '../../../../src/campaign/queue/wire.ts';
 import { drive } from '../../../../src/kernel/drive.ts';
 import { packRecording } from '../../../../src/report/recording/pack.ts';
 import { recordRun } from '../../../../src/report/recording/record-run.ts';
 import { unpackRecording } from '../../../../src/report/recording/unpack.ts';
 import { makeChoices, type Outcome, outcomeOf, prepare, run } from '../../../../src/run/run.ts';
-import { drawCase } from '../../../../src/run/swarm.ts';
+import { drawCase } from '../../../../src/run/plans/swarm.ts';
 import { raftSystem } from '../../../../src/systems/raft/system.ts';
-import type { System } from '../../../../src/systems/system.ts';
+import type { System } from '../../../../src/system-interface/system.ts';
 
 const profile = present(raftSystem.profiles[0], 'a profile');
 const caseOf = (mutant?: string) => drawCase(raftSystem, profile, 3, 'end', mutant === undefined ? {} : { mutant });

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { reaches } from '../../../../src/run/kills.ts';
 import { run } from '../../../../src/run/run.ts';
-import { drawCase } from '../../../../src/run/swarm.ts';
+import { drawCase } from '../../../../src/run/plans/swarm.ts';
 import { whyUnreachable } from '../../../../src/run/unreachable.ts';
-import { raftProfiles } from '../../../../src/systems/raft/profiles.ts';
+import { raftProfiles } from '../../../../src/consensus/plans/profiles.ts';
 import { raftSystem } from '../../../../src/systems/raft/system.ts';
 
 const SEEDS = Array.from({ length: 3 }, (_, seed) => seed);

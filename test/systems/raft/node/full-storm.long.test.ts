@@ -2,7 +2,7 @@
 // recovers afterwards.
 import { describe, expect, test } from 'vitest';
 import { at } from '../../../../src/base/assert.ts';
-import { membersOf } from '../../../../src/systems/raft/node/configuration.ts';
+import { membersOf } from '../../../../src/consensus/log/configuration.ts';
 import { rules, type Rules } from '../../../../src/systems/raft/node/rules.ts';
 import { fullStorm } from '../../../support/full-storm.ts';
 import { put } from '../../../support/raft-cluster.ts';

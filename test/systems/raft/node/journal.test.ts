@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assert } from '../../../../src/base/assert.ts';
 import type { Damaged } from '../../../../src/protocol.ts';
-import { createEntry } from '../../../../src/systems/raft/node/entry.ts';
+import { createEntry } from '../../../../src/consensus/log/entry.ts';
 import { type JournalRecord, recover, supersedes } from '../../../../src/systems/raft/node/journal.ts';
-import { unchanged } from '../../../../src/systems/raft/node/log.ts';
+import { unchanged } from '../../../../src/consensus/log/log.ts';
 import { slot, snapshotOf } from '../../../support/raft-cluster.ts';
 
 const vote = (term: number, votedFor: number | null): JournalRecord => ({ type: 'hardState', term, votedFor });

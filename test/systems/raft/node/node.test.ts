@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { createRaft } from '../../../../src/systems/raft/node/node.ts';
 import { rules, type Rules } from '../../../../src/systems/raft/node/rules.ts';
-import { defaultSettings } from '../../../../src/systems/raft/node/settings.ts';
+import { defaultSettings } from '../../../../src/consensus/log/settings.ts';
 import type { RaftState } from '../../../../src/systems/raft/node/state.ts';
 import { appendEntries, deliverAll, leader, requestVote, type TestNode } from '../../../support/raft-node.ts';
 import { logsMatch, storm } from '../../../support/storm.ts';

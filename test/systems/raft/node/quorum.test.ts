@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { adopted } from '../../../../src/systems/raft/node/active-configuration.ts';
-import type { Configuration } from '../../../../src/systems/raft/node/configuration.ts';
+import type { Configuration } from '../../../../src/consensus/log/configuration.ts';
 import { isQuorum, quorumReached } from '../../../../src/systems/raft/node/quorum.ts';
 import { rules } from '../../../../src/systems/raft/node/rules.ts';
 import type { RaftState } from '../../../../src/systems/raft/node/state.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { present } from '../../../../src/base/assert.ts';
-import { Log } from '../../../../src/systems/raft/node/log.ts';
+import { Log } from '../../../../src/consensus/log/log.ts';
 import { rules } from '../../../../src/systems/raft/node/rules.ts';
 import type { Progress } from '../../../../src/systems/raft/node/state.ts';
 import { appendEntries, deepFreeze, entries, leader, matched, mismatched, requestVote } from '../../../support/raft-node.ts';

@@ -2,7 +2,7 @@
 // whenever the follower crashes.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Piece } from '../../../../src/systems/raft/node/snapshot.ts';
+import type { Piece } from '../../../../src/consensus/log/snapshot.ts';
 import { beat, chunk, cluster, member, put, slot, snapshotOf } from '../../../support/raft-cluster.ts';
 import { deliverAll, TestNode } from '../../../support/raft-node.ts';
 

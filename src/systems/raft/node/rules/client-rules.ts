@@ -1,14 +1,14 @@
 /** Rules for client requests: Raft §8, diss. §6.3 (sessions), §6.4 (reads), §3.10 (leadership transfer). */
 import type { Micros } from '../../../../protocol.ts';
-import type { InSession, Result } from '../command.ts';
-import { isVoter } from '../configuration.ts';
-import type { Entry } from '../entry.ts';
+import type { InSession, Result } from '../../../../consensus/log/command.ts';
+import { isVoter } from '../../../../consensus/log/configuration.ts';
+import type { Entry } from '../../../../consensus/log/entry.ts';
 import type { TimeoutNow } from '../messages.ts';
-import type { LogIndex } from '../position.ts';
+import type { LogIndex } from '../../../../consensus/log/position.ts';
 import type { Session, Standing } from '../sessions.ts';
-import type { RaftSettings } from '../settings.ts';
+import type { RaftSettings } from '../../../../consensus/log/settings.ts';
 import type { PendingRead, RaftState } from '../state.ts';
-import type { Value } from '../value.ts';
+import type { Value } from '../../../../consensus/log/value.ts';
 
 type State = Readonly<RaftState>;
 

@@ -1,5 +1,5 @@
 /** Rules for commitment: Raft §5.3, §5.4.2. */
-import type { LogIndex } from '../position.ts';
+import type { LogIndex } from '../../../../consensus/log/position.ts';
 import type { RaftState, Signal } from '../state.ts';
 
 type State = Readonly<RaftState>;

@@ -2,10 +2,10 @@
  * Rules for elections: terms, votes and majorities. Raft §5.1, §5.2, §5.4.1, and §6 for joint configurations.
  */
 import type { Micros, NodeId } from '../../../../protocol.ts';
-import { type Configuration, isVoter } from '../configuration.ts';
-import type { Log } from '../log.ts';
+import { type Configuration, isVoter } from '../../../../consensus/log/configuration.ts';
+import type { Log } from '../../../../consensus/log/log.ts';
 import type { Message, RequestPreVote, RequestVote, RequestVoteReply } from '../messages.ts';
-import type { RaftSettings } from '../settings.ts';
+import type { RaftSettings } from '../../../../consensus/log/settings.ts';
 import type { RaftState } from '../state.ts';
 import { protectionRules } from './protection-rules.ts';
 

@@ -2,9 +2,9 @@
  * Rules for membership: Raft §6, diss. ch. 4. Which configuration a node uses, and which change may begin.
  */
 import type { NodeId } from '../../../../protocol.ts';
-import type { OperatorRequest } from '../command.ts';
-import { type Adopted, ascending, type Configuration, isVoter } from '../configuration.ts';
-import type { Refusal } from '../refusals.ts';
+import type { OperatorRequest } from '../../../../consensus/log/command.ts';
+import { type Adopted, ascending, type Configuration, isVoter } from '../../../../consensus/log/configuration.ts';
+import type { Refusal } from '../../../../consensus/log/refusals.ts';
 import type { Progress, RaftState } from '../state.ts';
 
 type State = Readonly<RaftState>;

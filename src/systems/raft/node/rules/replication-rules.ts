@@ -1,9 +1,9 @@
 /** Rules for log replication: Raft §5.3. The rules for followers come first, then those for leaders. */
-import type { Entry } from '../entry.ts';
-import type { Log } from '../log.ts';
+import type { Entry } from '../../../../consensus/log/entry.ts';
+import type { Log } from '../../../../consensus/log/log.ts';
 import type { AppendEntries, AppendEntriesReply, InstallSnapshot, InstallSnapshotReply } from '../messages.ts';
-import type { LogIndex, Term } from '../position.ts';
-import type { RaftSettings } from '../settings.ts';
+import type { LogIndex, Term } from '../../../../consensus/log/position.ts';
+import type { RaftSettings } from '../../../../consensus/log/settings.ts';
 import type { Progress, RaftState } from '../state.ts';
 
 type ConflictHint = Pick<AppendEntriesReply, 'conflictTerm' | 'conflictIndex'>;

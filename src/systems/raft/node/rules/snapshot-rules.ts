@@ -2,11 +2,11 @@
  * Rules for snapshots: Raft §7, diss. ch. 5. When a node takes one, what it contains, which followers need
  * it, and how they receive it.
  */
-import type { Adopted } from '../configuration.ts';
-import type { Log } from '../log.ts';
+import type { Adopted } from '../../../../consensus/log/configuration.ts';
+import type { Log } from '../../../../consensus/log/log.ts';
 import type { InstallSnapshotReply } from '../messages.ts';
-import type { LogIndex } from '../position.ts';
-import type { Piece, Snapshot, SnapshotHeader } from '../snapshot.ts';
+import type { LogIndex } from '../../../../consensus/log/position.ts';
+import type { Piece, Snapshot, SnapshotHeader } from '../../../../consensus/log/snapshot.ts';
 import type { Progress, RaftState, Reception, Transmission } from '../state.ts';
 
 type State = Readonly<RaftState>;

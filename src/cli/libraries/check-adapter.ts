@@ -1,0 +1,44 @@
+/** `check-adapter`: tests the adapter of a Raft library for common mistakes. */
+import { setImmediate } from 'node:timers/promises';
+import { printable } from '../../base/printable.ts';
+import { type AdapterCheck, checkAdapter as allChecks } from '../../debug/adapter/adapter-checks.ts';
+import { adapterCheckText, adapterSummary } from '../../report/adapter-text.ts';
+import { MESSAGE_TYPES } from '../../systems/library/library.ts';
+import type { System } from '../../system-interface/system.ts';
+import { EXIT, type ExitCode, usageError } from '../../io/exit.ts';
+import { commandLine } from '../../io/invocation.ts';
+import { textWidth } from '../terminal/look.ts';
+import type { Output } from '../terminal/output.ts';
+import { loadSystem, systemSource } from '../../loading/systems.ts';
+import { trapped } from '../../loading/trap.ts';
+import { runUserCode } from '../../loading/user-code.ts';
+
+export async function checkAdapter(given: string | undefined, output: Output): Promise<ExitCode> {
+  if (given === undefined) throw usageError('check-adapter needs --system LIBRARY');
+  const system = await loadSystem(systemSource(given));
+  if (!isLibrary(system)) {
+    throw usageError(`--system ${given}: ${printable(system.name)} has no adapter to check: check-adapter is for Raft libraries that are connected with \`raftLibrary\` (docs/libraries.md)`);
+  }
+  const replay = ({ seed, profile }: NonNullable<AdapterCheck['seen']>): string =>
+    commandLine('replay', '--seed', seed, '--profile', profile, '--system', given, '--trace');
+  const checks: AdapterCheck[] = [];
+  const coming = allChecks(system);
+  for (let next = check(given, coming); next.done !== true; next = check(given, coming)) {
+    const { value } = next;
+    checks.push(value);
+    output.beginning(() => adapterCheckText(value, replay, textWidth(), output.paint));
+    // A check takes seconds. Between two of them, Ctrl-C is handled.
+    await setImmediate();
+  }
+  output.result({ system: system.name, checks }, () => adapterSummary(checks, output.paint));
+  return checks.every(({ problem }) => problem === null) ? EXIT.passed : EXIT.violation;
+}
+
+function check(given: string, coming: Iterator<AdapterCheck, void>): IteratorResult<AdapterCheck, void> {
+  return runUserCode(`--system ${given}`, () => trapped(() => coming.next()));
+}
+
+/** Whether `raftLibrary` made the system. It may be the function of another copy of this program, so its result is compared. */
+function isLibrary({ messages }: System): boolean {
+  return MESSAGE_TYPES.every((type) => messages.includes(type));
+}
