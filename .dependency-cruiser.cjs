@@ -38,7 +38,8 @@ const packages = {
   'd3-zoom': ['page'],
 };
 
-const file = (layer) => (['protocol', 'index', 'cli/whole-file'].includes(layer) ? `^src/${layer}\\.ts$` : `^src/${layer}/`);
+const file = (layer) =>
+  ['protocol', 'index', 'cli/whole-file'].includes(layer) ? `^src/${layer}\\.ts$` : `^src/${layer}/`;
 
 const layerRules = Object.entries(layers).map(([layer, mayImport]) => ({
   name: `layer-${layer}`,
@@ -79,7 +80,10 @@ module.exports = {
       comment: 'What touches the machine, and what nobody named in `packages`, is for cli and foreign.',
       severity: 'error',
       from: { path: '^src/', pathNot: '^src/(cli|foreign)/' },
-      to: { path: '(^|/)node_modules/', pathNot: Object.keys(packages).map((name) => `(^|/)node_modules/(@types/)?${name}/`) },
+      to: {
+        path: '(^|/)node_modules/',
+        pathNot: Object.keys(packages).map((name) => `(^|/)node_modules/(@types/)?${name}/`),
+      },
     },
     {
       name: 'node-modules-in-cli',
@@ -95,7 +99,12 @@ module.exports = {
       from: { path: '^(scenarios|examples)/' },
       to: { path: '^(src|test|bench)/', pathNot: '^src/(index|testing/(fast-check|vitest))\\.ts$' },
     },
-    { name: 'no-cycles', severity: 'error', from: {}, to: { circular: true, viaOnly: { pathNot: '^src/kernel/faults/' } } },
+    {
+      name: 'no-cycles',
+      severity: 'error',
+      from: {},
+      to: { circular: true, viaOnly: { pathNot: '^src/kernel/faults/' } },
+    },
     {
       name: 'no-cycles-at-run-time',
       comment: 'A fault acts on the world, whose plan contains faults: only their types may refer to each other.',

@@ -11,14 +11,46 @@ const cli = impureFolders.map((folder) => `${folder}/**/*.ts`);
 const page = ['src/page/**/*.{ts,tsx}'];
 const javaScript = ['**/*.js', '**/*.mjs', '**/*.cjs'];
 
-const forIn = { selector: 'ForInStatement', message: 'Never iterate in an order that nobody chose: use Object.keys or for…of.' };
+const forIn = {
+  selector: 'ForInStatement',
+  message: 'Never iterate in an order that nobody chose: use Object.keys or for…of.',
+};
 
 /** What gives another answer on another machine, at another time, or in another order of callbacks. */
 const impureGlobals = [
-  'Date', 'Intl', 'Promise', 'process', 'console', 'performance', 'crypto', 'navigator', 'fetch', 'Buffer',
-  'setTimeout', 'setInterval', 'setImmediate', 'clearTimeout', 'clearInterval', 'clearImmediate', 'queueMicrotask',
-  'requestAnimationFrame', 'requestIdleCallback', 'Worker', 'MessageChannel', 'BroadcastChannel', 'Atomics',
-  'SharedArrayBuffer', 'WeakRef', 'FinalizationRegistry', 'globalThis', 'global', 'window', 'self', 'require', 'eval', 'Function',
+  'Date',
+  'Intl',
+  'Promise',
+  'process',
+  'console',
+  'performance',
+  'crypto',
+  'navigator',
+  'fetch',
+  'Buffer',
+  'setTimeout',
+  'setInterval',
+  'setImmediate',
+  'clearTimeout',
+  'clearInterval',
+  'clearImmediate',
+  'queueMicrotask',
+  'requestAnimationFrame',
+  'requestIdleCallback',
+  'Worker',
+  'MessageChannel',
+  'BroadcastChannel',
+  'Atomics',
+  'SharedArrayBuffer',
+  'WeakRef',
+  'FinalizationRegistry',
+  'globalThis',
+  'global',
+  'window',
+  'self',
+  'require',
+  'eval',
+  'Function',
 ].map((name) => ({ name, message: 'Below cli a run is a pure function of its Case.' }));
 
 /** Each of these is exact in IEEE 754; the rest of Math differs between engines, or is random. */
@@ -28,12 +60,24 @@ const impureSyntax = [
     selector: `MemberExpression[object.name='Math']:not([computed=false][property.name=${String(exactMath)}])`,
     message: 'Integers only in decisions: this part of Math is not the same everywhere.',
   },
-  { selector: ":not(MemberExpression) > Identifier[name='Math']", message: 'Use Math.floor and the like directly, so that they can be checked.' },
-  { selector: "BinaryExpression[operator='**'], AssignmentExpression[operator='**=']", message: 'Powers are not exact everywhere.' },
-  { selector: ':function[async=true], AwaitExpression, ForOfStatement[await=true]', message: 'Below cli nothing waits.' },
+  {
+    selector: ":not(MemberExpression) > Identifier[name='Math']",
+    message: 'Use Math.floor and the like directly, so that they can be checked.',
+  },
+  {
+    selector: "BinaryExpression[operator='**'], AssignmentExpression[operator='**=']",
+    message: 'Powers are not exact everywhere.',
+  },
+  {
+    selector: ':function[async=true], AwaitExpression, ForOfStatement[await=true]',
+    message: 'Below cli nothing waits.',
+  },
   { selector: "TSTypeReference > Identifier[name='Promise']", message: 'Below cli nothing waits.' },
   { selector: "MemberExpression[property.name='randomUUID']", message: 'Randomness comes through Choices alone.' },
-  { selector: 'MemberExpression[property.name=/^(localeCompare|toLocale[A-Z].*)$/]', message: 'The locale is not part of the Case.' },
+  {
+    selector: 'MemberExpression[property.name=/^(localeCompare|toLocale[A-Z].*)$/]',
+    message: 'The locale is not part of the Case.',
+  },
   { selector: 'ImportExpression, MetaProperty', message: 'Below cli nothing is loaded at run time.' },
 ];
 
@@ -64,17 +108,33 @@ export default tseslint.config(
       'eqeqeq': 'error',
       'prefer-const': 'error',
       'object-shorthand': 'error',
-      'max-len': ['warn', { code: 110, ignoreComments: true, ignoreUrls: true, ignoreStrings: true, ignoreTemplateLiterals: true, ignoreRegExpLiterals: true }],
+      'max-len': [
+        'warn',
+        {
+          code: 110,
+          ignoreComments: true,
+          ignoreUrls: true,
+          ignoreStrings: true,
+          ignoreTemplateLiterals: true,
+          ignoreRegExpLiterals: true,
+        },
+      ],
       ...limits('warn'),
       'no-restricted-syntax': ['error', forIn, noDefaultExport],
-      '@typescript-eslint/switch-exhaustiveness-check': ['error', { considerDefaultExhaustiveForUnions: false, requireDefaultForNonUnion: true }],
+      '@typescript-eslint/switch-exhaustiveness-check': [
+        'error',
+        { considerDefaultExhaustiveForUnions: false, requireDefaultForNonUnion: true },
+      ],
       '@typescript-eslint/consistent-type-imports': 'error',
       '@typescript-eslint/require-array-sort-compare': ['error', { ignoreStringArrays: true }],
       '@typescript-eslint/no-unsafe-type-assertion': 'error',
       '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_', varsIgnorePattern: '^_' }],
       '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true, allowBoolean: true }],
       '@typescript-eslint/no-confusing-void-expression': ['error', { ignoreArrowShorthand: true }],
-      '@typescript-eslint/no-unnecessary-condition': ['error', { allowConstantLoopConditions: 'only-allowed-literals' }],
+      '@typescript-eslint/no-unnecessary-condition': [
+        'error',
+        { allowConstantLoopConditions: 'only-allowed-literals' },
+      ],
       // There are no enums, and this rule takes a seventh of the time of all rules.
       '@typescript-eslint/no-unsafe-enum-assignment': 'off',
       // An empty hook and a class that only owns state are fine here, and an interface may overload for readability.
@@ -111,10 +171,16 @@ export default tseslint.config(
     files: page,
     rules: {
       'no-restricted-imports': ['error', { patterns: [nodeModules, seedrandom] }],
-      'no-restricted-syntax': ['error', forIn, noDefaultExport, {
-        selector: "JSXAttribute[name.name='dangerouslySetInnerHTML'], MemberExpression[property.name=/^(inner|outer)HTML$/]",
-        message: 'What comes from a case is set as text.',
-      }],
+      'no-restricted-syntax': [
+        'error',
+        forIn,
+        noDefaultExport,
+        {
+          selector:
+            "JSXAttribute[name.name='dangerouslySetInnerHTML'], MemberExpression[property.name=/^(inner|outer)HTML$/]",
+          message: 'What comes from a case is set as text.',
+        },
+      ],
     },
   },
   {
@@ -133,7 +199,9 @@ export default tseslint.config(
     ...tseslint.configs.disableTypeChecked,
     rules: {
       ...tseslint.configs.disableTypeChecked.rules,
-      'no-undef': 'off', 'max-len': 'off', '@typescript-eslint/no-require-imports': 'off',
+      'no-undef': 'off',
+      'max-len': 'off',
+      '@typescript-eslint/no-require-imports': 'off',
     },
   },
 );

@@ -17,8 +17,9 @@ import { raftSystem } from '../src/systems/raft/system.ts';
 
 const STOP_AT: CheckerClass = 'outcome';
 /** The mutants that the default profile finds least often. */
-const HARD = 'two-pending,commit-prior-term,prevote-term-silent,stale-nack,prev0-accept,async-append-aba,truncate-front,learner-wont-vote,'
-  + 'snap-backwards,snap-chunk-stuck,session-autocreate,lease-drift,lease-no-stickiness,single-no-term-commit';
+const HARD =
+  'two-pending,commit-prior-term,prevote-term-silent,stale-nack,prev0-accept,async-append-aba,truncate-front,learner-wont-vote,' +
+  'snap-backwards,snap-chunk-stuck,session-autocreate,lease-drift,lease-no-stickiness,single-no-term-commit';
 
 const mutants = (process.env['MUTANTS'] ?? HARD).split(',');
 const trials = Number(process.env['TRIALS'] ?? 5);
@@ -32,13 +33,19 @@ interface Spent {
   readonly found: boolean;
 }
 
-print(`profile ${profile.name}, ${trials} trials of up to ${budget / 1e6} million events; medians, and all trials (? not found)`);
-print(`${'mutant'.padEnd(24)}${'plain Mevents'.padStart(14)}${'guided'.padStart(9)}${'plain runs'.padStart(12)}${'guided'.padStart(9)}`);
+print(
+  `profile ${profile.name}, ${trials} trials of up to ${budget / 1e6} million events; medians, and all trials (? not found)`,
+);
+print(
+  `${'mutant'.padEnd(24)}${'plain Mevents'.padStart(14)}${'guided'.padStart(9)}${'plain runs'.padStart(12)}${'guided'.padStart(9)}`,
+);
 for (const mutant of mutants) {
   const plain = repeat((from) => searchPlain(mutant, from));
   const guided = repeat((from) => searchGuided(mutant, from));
-  print(`${mutant.padEnd(24)}${median(plain, 'events').padStart(14)}${median(guided, 'events').padStart(9)}`
-    + `${median(plain, 'runs').padStart(12)}${median(guided, 'runs').padStart(9)}   ${all(plain)} | ${all(guided)}`);
+  print(
+    `${mutant.padEnd(24)}${median(plain, 'events').padStart(14)}${median(guided, 'events').padStart(9)}` +
+      `${median(plain, 'runs').padStart(12)}${median(guided, 'runs').padStart(9)}   ${all(plain)} | ${all(guided)}`,
+  );
 }
 
 function repeat(search: (from: number) => Spent): readonly Spent[] {

@@ -9,7 +9,12 @@ import type { History } from '../src/history/judge/history.ts';
 import { judge, verdictOf } from '../src/history/judge/judge.ts';
 import { type Answer, type Call, type ValueModel, valueModel } from '../src/history/judge/models.ts';
 import { type LongShape, longHistory } from '../test/support/long-history.ts';
-import { hasRecordedHistories, type RecordedFile, recordedFiles, textOfRecorded } from '../test/support/recorded-histories.ts';
+import {
+  hasRecordedHistories,
+  type RecordedFile,
+  recordedFiles,
+  textOfRecorded,
+} from '../test/support/recorded-histories.ts';
 import { measureFiles } from './support/history-files.ts';
 
 const ROUNDS = 20;
@@ -39,14 +44,30 @@ function recorded(): void {
   }
   const figures = recordedFiles().map(measureFile);
   print('recorded histories: median of 20, warm, parsing excluded');
-  print(`  ${'file'.padEnd(58)} ${'operations'.padStart(10)} ${'steps'.padStart(7)} ${'us'.padStart(8)}  with counterexample`);
+  print(
+    `  ${'file'.padEnd(58)} ${'operations'.padStart(10)} ${'steps'.padStart(7)} ${'us'.padStart(8)}  with counterexample`,
+  );
   for (const { file, operations, verdict, steps, us, explainedUs } of figures) {
     const explained = verdict === 'violation' ? `${explainedUs.toFixed(0)} us` : '';
-    print(`  ${file.padEnd(58)} ${String(operations).padStart(10)} ${String(steps).padStart(7)} ${us.toFixed(1).padStart(8)}  ${explained}`);
+    print(
+      `  ${file.padEnd(58)} ${String(operations).padStart(10)} ${String(steps).padStart(7)} ${us.toFixed(1).padStart(8)}  ${explained}`,
+    );
   }
-  total('etcd logs', figures.filter(({ file }) => file.includes('etcd')), 'Porcupine: median 35 us');
-  total('kv', figures.filter(({ file }) => file.includes('/kv/')), 'Porcupine: c10-ok 290 us');
-  total('Knossos', figures.filter(({ file }) => file.startsWith('knossos')), '');
+  total(
+    'etcd logs',
+    figures.filter(({ file }) => file.includes('etcd')),
+    'Porcupine: median 35 us',
+  );
+  total(
+    'kv',
+    figures.filter(({ file }) => file.includes('/kv/')),
+    'Porcupine: c10-ok 290 us',
+  );
+  total(
+    'Knossos',
+    figures.filter(({ file }) => file.startsWith('knossos')),
+    '',
+  );
   total('all files', figures, '');
 }
 
@@ -67,8 +88,10 @@ function total(what: string, figures: readonly Figure[], reference: string): voi
   const us = figures.reduce((sum, figure) => sum + figure.us, 0);
   const steps = figures.reduce((sum, figure) => sum + figure.steps, 0);
   const sorted = figures.map((figure) => figure.us).sort((a, b) => a - b);
-  print(`${what}: ${figures.length} files in ${(us / 1000).toFixed(2)} ms, median ${at(sorted, sorted.length >> 1).toFixed(1)} us, `
-    + `${steps} steps${reference === '' ? '' : `   (${reference})`}`);
+  print(
+    `${what}: ${figures.length} files in ${(us / 1000).toFixed(2)} ms, median ${at(sorted, sorted.length >> 1).toFixed(1)} us, ` +
+      `${steps} steps${reference === '' ? '' : `   (${reference})`}`,
+  );
 }
 
 /** Measures generated histories, both correct ones and ones with wrong answers. */
@@ -82,7 +105,10 @@ function long(): void {
     ['6,000 operations, five values, 10 % open', { ...base, values: 5, openPpm: 100_000 }],
     ['6,000 operations, new values, 30 at once, 33 % open', { ...base, concurrency: 30, openPpm: 333_333 }],
     ['6,000 operations, five values, 30 at once', { ...base, concurrency: 30, values: 5 }],
-    ['6,000 operations, 100 values, 20 at once, 50 % open', { ...base, concurrency: 20, values: 100, openPpm: 500_000 }],
+    [
+      '6,000 operations, 100 values, 20 at once, 50 % open',
+      { ...base, concurrency: 20, values: 100, openPpm: 500_000 },
+    ],
   ];
   print('long histories: right, and with three wrong answers (seed 1, once, with the counterexample)');
   const searches: Run[] = [];
@@ -93,8 +119,13 @@ function long(): void {
     print(`  ${'  and three wrong answers'.padEnd(52)} ${shown(wrong)}`);
     if (right.steps > STEPS_OF_A_SEARCH) searches.push(measureVerdict(longHistory(1, shape)));
   }
-  const [ms, steps] = [searches.reduce((sum, run) => sum + run.ms, 0), searches.reduce((sum, run) => sum + run.steps, 0)];
-  print(`the right ones of more than ${STEPS_OF_A_SEARCH} steps, warm, the verdict alone: ${(ms * 1e6 / steps).toFixed(0)} ns a step   (Porcupine: 71 ns)`);
+  const [ms, steps] = [
+    searches.reduce((sum, run) => sum + run.ms, 0),
+    searches.reduce((sum, run) => sum + run.steps, 0),
+  ];
+  print(
+    `the right ones of more than ${STEPS_OF_A_SEARCH} steps, warm, the verdict alone: ${((ms * 1e6) / steps).toFixed(0)} ns a step   (Porcupine: 71 ns)`,
+  );
   print(`resident memory at the end: ${Math.round(process.memoryUsage().rss / 1e6)} MB`);
 }
 
@@ -117,7 +148,7 @@ interface Run {
 }
 
 function shown({ verdict, ms, steps }: Run): string {
-  return `${verdict.padEnd(9)} ${ms.toFixed(0).padStart(6)} ms, ${String(steps).padStart(9)} steps, ${(ms * 1e6 / steps).toFixed(0).padStart(4)} ns a step`;
+  return `${verdict.padEnd(9)} ${ms.toFixed(0).padStart(6)} ms, ${String(steps).padStart(9)} steps, ${((ms * 1e6) / steps).toFixed(0).padStart(4)} ns a step`;
 }
 
 function measureLong(history: History<Call, Answer>): Run {

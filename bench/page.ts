@@ -29,7 +29,11 @@ if (path === null) {
 
 async function measure(browser: Browser, folder: string, events: number): Promise<void> {
   const testCase = longCase(SEED, events);
-  const text = runPage(readFileSync('dist/page/run.html', 'utf8'), { case: testCase, command: '', digest: '', recording: null }, runTitle(testCase));
+  const text = runPage(
+    readFileSync('dist/page/run.html', 'utf8'),
+    { case: testCase, command: '', digest: '', recording: null },
+    runTitle(testCase),
+  );
   const file = join(folder, `${events}.html`);
   writeFileSync(file, text);
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
@@ -37,7 +41,9 @@ async function measure(browser: Browser, folder: string, events: number): Promis
   await page.goto(`file://${file}`);
   await page.waitForSelector('.app, .loading:not(:has-text("Replaying"))');
   const loadMs = performance.now() - startMs;
-  process.stdout.write(`  ${events.toLocaleString('en')} events: ${(text.length / 1e6).toFixed(2)} MB, on show after ${(loadMs / 1000).toFixed(2)} s\n`);
+  process.stdout.write(
+    `  ${events.toLocaleString('en')} events: ${(text.length / 1e6).toFixed(2)} MB, on show after ${(loadMs / 1000).toFixed(2)} s\n`,
+  );
   report('scrub, close up', await scrub(page, 1));
   report('scrub, through the whole run', await scrub(page, FRAMES));
   report('pan, close up', await pressed(page, ']'));
@@ -55,38 +61,58 @@ interface Frames {
 }
 
 function report(what: string, { perSecond, longestMs }: Frames): void {
-  process.stdout.write(`    ${what.padEnd(30)} ${perSecond.toFixed(0).padStart(3)} frames a second, the longest ${longestMs.toFixed(0)} ms\n`);
+  process.stdout.write(
+    `    ${what.padEnd(30)} ${perSecond.toFixed(0).padStart(3)} frames a second, the longest ${longestMs.toFixed(0)} ms\n`,
+  );
 }
 
 /** Moves the slider with each frame. `thousandths` is the total distance, in thousandths of the run. */
 async function scrub(page: Page, thousandths: number): Promise<Frames> {
-  return framesOf(await page.evaluate(async ([frames, share]) => {
-    const slider = document.querySelector<HTMLInputElement>('.slider');
-    if (slider === null) throw new Error('no slider');
-    const times: number[] = [];
-    for (let frame = 0; frame <= frames; frame++) {
-      times.push(await new Promise<number>((resolve) => { requestAnimationFrame(resolve); }));
-      slider.value = String(Number(slider.max) * (0.3 + share / 1000 * 4 * (frame / frames) % 0.6));
-      slider.dispatchEvent(new Event('input', { bubbles: true }));
-    }
-    return times;
-  }, [FRAMES, thousandths] as const));
+  return framesOf(
+    await page.evaluate(
+      async ([frames, share]) => {
+        const slider = document.querySelector<HTMLInputElement>('.slider');
+        if (slider === null) throw new Error('no slider');
+        const times: number[] = [];
+        for (let frame = 0; frame <= frames; frame++) {
+          times.push(
+            await new Promise<number>((resolve) => {
+              requestAnimationFrame(resolve);
+            }),
+          );
+          slider.value = String(Number(slider.max) * (0.3 + (((share / 1000) * 4 * (frame / frames)) % 0.6)));
+          slider.dispatchEvent(new Event('input', { bubbles: true }));
+        }
+        return times;
+      },
+      [FRAMES, thousandths] as const,
+    ),
+  );
 }
 
 /** Presses the key with each frame. */
 async function pressed(page: Page, key: string): Promise<Frames> {
-  return framesOf(await page.evaluate(async ([frames, pressedKey]) => {
-    const times: number[] = [];
-    for (let frame = 0; frame <= frames; frame++) {
-      times.push(await new Promise<number>((resolve) => { requestAnimationFrame(resolve); }));
-      document.body.dispatchEvent(new KeyboardEvent('keydown', { key: pressedKey, bubbles: true }));
-    }
-    return times;
-  }, [FRAMES, key] as const));
+  return framesOf(
+    await page.evaluate(
+      async ([frames, pressedKey]) => {
+        const times: number[] = [];
+        for (let frame = 0; frame <= frames; frame++) {
+          times.push(
+            await new Promise<number>((resolve) => {
+              requestAnimationFrame(resolve);
+            }),
+          );
+          document.body.dispatchEvent(new KeyboardEvent('keydown', { key: pressedKey, bubbles: true }));
+        }
+        return times;
+      },
+      [FRAMES, key] as const,
+    ),
+  );
 }
 
 function framesOf(timesMs: readonly number[]): Frames {
   const gaps = timesMs.slice(1).map((time, i) => time - (timesMs[i] ?? 0));
   const totalMs = gaps.reduce((sum, gap) => sum + gap, 0);
-  return { perSecond: 1000 * gaps.length / totalMs, longestMs: Math.max(...gaps) };
+  return { perSecond: (1000 * gaps.length) / totalMs, longestMs: Math.max(...gaps) };
 }

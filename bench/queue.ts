@@ -13,9 +13,17 @@ const BATCH = 100;
 const ROUNDS = 5;
 
 const spec: BatchTask['spec'] = {
-  source: { type: 'name', name: 'raft' }, profile: 'default', stopAt: 'rule', swarm: {}, measures: true,
+  source: { type: 'name', name: 'raft' },
+  profile: 'default',
+  stopAt: 'rule',
+  swarm: {},
+  measures: true,
 };
-const run = timed(() => Array.from({ length: SEEDS / BATCH }, (_, i): BatchResult => runBatch({ spec, from: i * BATCH, count: BATCH }, raftSystem)));
+const run = timed(() =>
+  Array.from({ length: SEEDS / BATCH }, (_, i): BatchResult =>
+    runBatch({ spec, from: i * BATCH, count: BATCH }, raftSystem),
+  ),
+);
 const answers = run.result.map((batch, i) => ({ from: i * BATCH, ...batch }));
 
 for (let round = 0; round < ROUNDS; round++) {
@@ -28,8 +36,10 @@ for (let round = 0; round < ROUNDS; round++) {
     return fold.hex();
   });
   const microseconds = ({ seconds }: { readonly seconds: number }): string => ((1e6 * seconds) / SEEDS).toFixed(0);
-  process.stdout.write(`a seed of the default profile takes ${microseconds(run)} us to run; its result is ${(bytes / SEEDS).toFixed(0)} bytes, `
-    + `${microseconds(packed)} us to pack, ${microseconds(unpacked)} us to unpack and check, ${microseconds(folded)} us to fold (digest ${folded.result.slice(0, 8)})\n`);
+  process.stdout.write(
+    `a seed of the default profile takes ${microseconds(run)} us to run; its result is ${(bytes / SEEDS).toFixed(0)} bytes, ` +
+      `${microseconds(packed)} us to pack, ${microseconds(unpacked)} us to unpack and check, ${microseconds(folded)} us to fold (digest ${folded.result.slice(0, 8)})\n`,
+  );
 }
 
 function timed<Result>(body: () => Result): { readonly result: Result; readonly seconds: number } {

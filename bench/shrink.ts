@@ -52,10 +52,14 @@ interface Row {
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-bench-'));
-const pool = new WorkerPool(CASES, jobs, (message) => { print(message); });
+const pool = new WorkerPool(CASES, jobs, (message) => {
+  print(message);
+});
 const rows: Row[] = [];
-print(`${'mutant'.padEnd(25)}${'seed'.padStart(5)}   ${'events'.padEnd(16)}${'nodes'.padStart(6)}${'faults'.padStart(8)}`
-  + `${'operations'.padStart(12)}${'decisions'.padStart(11)}${'in all'.padStart(8)}${'attempts'.padStart(10)}${'seconds'.padStart(9)}`);
+print(
+  `${'mutant'.padEnd(25)}${'seed'.padStart(5)}   ${'events'.padEnd(16)}${'nodes'.padStart(6)}${'faults'.padStart(8)}` +
+    `${'operations'.padStart(12)}${'decisions'.padStart(11)}${'in all'.padStart(8)}${'attempts'.padStart(10)}${'seconds'.padStart(9)}`,
+);
 try {
   for (const mutant of mutants) {
     let from = 0;
@@ -78,9 +82,7 @@ try {
   rmSync(folder, { recursive: true, force: true });
 }
 
-function firstHarm(
-  mutant: string, from: number,
-): { readonly seed: number; readonly found: ViolatingRun } | null {
+function firstHarm(mutant: string, from: number): { readonly seed: number; readonly found: ViolatingRun } | null {
   const profile = findProfile(raftSystem, findVariant(raftSystem, mutant)?.profile);
   for (let seed = from; profile !== undefined && seed < from + MOST_SEEDS; seed++) {
     const found = findTarget(drawCase(raftSystem, profile, seed, 'outcome', { mutant }), raftSystem);
@@ -90,8 +92,10 @@ function firstHarm(
 }
 
 async function shrinkSeed(
-  mutant: string, { seed, found }: { readonly seed: number; readonly found: ViolatingRun },
-  workers: WorkerPool<CasesTask, CaseTrial>): Promise<Row> {
+  mutant: string,
+  { seed, found }: { readonly seed: number; readonly found: ViolatingRun },
+  workers: WorkerPool<CasesTask, CaseTrial>,
+): Promise<Row> {
   const startMs = performance.now();
   const shrinking = shrinkingOf(found, raftSystem, { type: 'name', name: 'raft' }, attempts);
   await shrinking.run(workers, () => false);
@@ -128,18 +132,24 @@ function sizeOfAll({ after }: ShrinkResult): number {
 function tell({ mutant, seed, result, seconds, replays: again, plays: scripted }: Row): void {
   const { before, after } = result;
   const events = `${before?.events ?? 0} → ${after?.events ?? 0}`;
-  print(`${mutant.padEnd(25)}${String(seed).padStart(5)}   ${events.padEnd(16)}${String(after?.nodes).padStart(6)}`
-    + `${String(after?.faults).padStart(8)}${String(after?.operations).padStart(12)}${String(after?.decisions).padStart(11)}`
-    + `${String(sizeOfAll(result)).padStart(8)}${String(result.attempts).padStart(10)}${seconds.toFixed(1).padStart(9)}`
-    + `${again ? '' : '  DOES NOT REPLAY'}${scripted ? '' : '  NO SCRIPT'}${result.complete ? '' : '  unfinished'}`);
+  print(
+    `${mutant.padEnd(25)}${String(seed).padStart(5)}   ${events.padEnd(16)}${String(after?.nodes).padStart(6)}` +
+      `${String(after?.faults).padStart(8)}${String(after?.operations).padStart(12)}${String(after?.decisions).padStart(11)}` +
+      `${String(sizeOfAll(result)).padStart(8)}${String(result.attempts).padStart(10)}${seconds.toFixed(1).padStart(9)}` +
+      `${again ? '' : '  DOES NOT REPLAY'}${scripted ? '' : '  NO SCRIPT'}${result.complete ? '' : '  unfinished'}`,
+  );
 }
 
 function summary(): void {
   const count = (is: (row: Row) => boolean): string => `${rows.filter(is).length} of ${rows.length}`;
-  print(`\n${rows.length} failing seeds; median size beyond calm ${median(rows.map(({ result }) => sizeOfAll(result)))}, `
-    + `median ${median(rows.map(({ seconds }) => seconds)).toFixed(1)} s, longest ${Math.max(...rows.map(({ seconds }) => seconds)).toFixed(1)} s on ${jobs} workers`);
-  print(`at most 12 beyond calm: ${count(({ result }) => sizeOfAll(result) <= 12)}; replayed to the same digest: ${count((row) => row.replays)}; `
-    + `script fails with the bug and passes without: ${count((row) => row.plays)}; came to their end: ${count(({ result }) => result.complete)}`);
+  print(
+    `\n${rows.length} failing seeds; median size beyond calm ${median(rows.map(({ result }) => sizeOfAll(result)))}, ` +
+      `median ${median(rows.map(({ seconds }) => seconds)).toFixed(1)} s, longest ${Math.max(...rows.map(({ seconds }) => seconds)).toFixed(1)} s on ${jobs} workers`,
+  );
+  print(
+    `at most 12 beyond calm: ${count(({ result }) => sizeOfAll(result) <= 12)}; replayed to the same digest: ${count((row) => row.replays)}; ` +
+      `script fails with the bug and passes without: ${count((row) => row.plays)}; came to their end: ${count(({ result }) => result.complete)}`,
+  );
 }
 
 /**
@@ -147,15 +157,19 @@ function summary(): void {
  * separate action, so their size is printed with and without deliveries.
  */
 async function besideHandMade(): Promise<void> {
-  print(`\n${'mutant'.padEnd(25)}${'shrunk'.padStart(8)}${'by hand'.padStart(9)}${'without deliveries'.padStart(20)}   script`);
+  print(
+    `\n${'mutant'.padEnd(25)}${'shrunk'.padStart(8)}${'by hand'.padStart(9)}${'without deliveries'.padStart(20)}   script`,
+  );
   for (const [mutant, name] of HAND_MADE) {
     const row = rows.find((each) => each.mutant === mutant);
     const own = await handMade(mutant, name);
     if (row === undefined || own === null) continue;
     const all = own.plan.faults.length + Object.keys(own.choices.overrides).length;
     const deliveries = own.plan.faults.filter(({ type }) => type === 'deliver').length;
-    print(`${mutant.padEnd(25)}${String(sizeOfAll(row.result)).padStart(8)}${String(all).padStart(9)}`
-      + `${String(all - deliveries).padStart(20)}   ${name}`);
+    print(
+      `${mutant.padEnd(25)}${String(sizeOfAll(row.result)).padStart(8)}${String(all).padStart(9)}` +
+        `${String(all - deliveries).padStart(20)}   ${name}`,
+    );
   }
 }
 

@@ -18,9 +18,27 @@ const BATCH = 15;
 const MANY = 1_000_000;
 
 const request: CampaignRequest = {
-  seeds: SEEDS, seconds: undefined, from: 0, guided: false, shard: undefined, mutant: undefined, profile: undefined, nodes: undefined, stopAt: 'rule',
-  stopOnFirst: false, out: '', continues: false, html: false, force: false, known: undefined, shrinkAttempts: undefined, system: undefined, onViolation: undefined,
-  heartbeatSeconds: undefined, queue: undefined, jobs: 1,
+  seeds: SEEDS,
+  seconds: undefined,
+  from: 0,
+  guided: false,
+  shard: undefined,
+  mutant: undefined,
+  profile: undefined,
+  nodes: undefined,
+  stopAt: 'rule',
+  stopOnFirst: false,
+  out: '',
+  continues: false,
+  html: false,
+  force: false,
+  known: undefined,
+  shrinkAttempts: undefined,
+  system: undefined,
+  onViolation: undefined,
+  heartbeatSeconds: undefined,
+  queue: undefined,
+  jobs: 1,
 };
 
 const subject = await subjectOf(request);
@@ -34,30 +52,49 @@ try {
 }
 
 function run(): { readonly results: readonly SeedResult[] } {
-  const spec = { source: subject.source, profile: subject.profile.name, stopAt: 'rule', swarm: {}, measures: true } as const;
+  const spec = {
+    source: subject.source,
+    profile: subject.profile.name,
+    stopAt: 'rule',
+    swarm: {},
+    measures: true,
+  } as const;
   return runBatch({ spec, from: 0, count: SEEDS }, subject.system);
 }
 
 function costs(all: readonly SeedResult[], runs: number): void {
-  const foldOnly = timed(() => { fold(all, SEEDS, null); return {}; }).seconds;
+  const foldOnly = timed(() => {
+    fold(all, SEEDS, null);
+    return {};
+  }).seconds;
   const store = new Store(join(folder, 'costs'), 'create');
-  const stored = timed(() => { fold(all, SEEDS, store); return {}; }).seconds;
+  const stored = timed(() => {
+    fold(all, SEEDS, store);
+    return {};
+  }).seconds;
   store.close();
   const cost = stored - foldOnly;
-  print(`${SEEDS} seeds of the default profile, committed ${BATCH} at a time: storing took ${(1e6 * cost / SEEDS).toFixed(0)} us of processor time a seed, `
-    + `${(100 * cost / runs).toFixed(2)} % of what running it took`);
+  print(
+    `${SEEDS} seeds of the default profile, committed ${BATCH} at a time: storing took ${((1e6 * cost) / SEEDS).toFixed(0)} us of processor time a seed, ` +
+      `${((100 * cost) / runs).toFixed(2)} % of what running it took`,
+  );
 }
 
 /** Measures a store with many results. Each run has one unique situation, unlike real runs. */
 function size(all: readonly SeedResult[]): void {
   const store = new Store(join(folder, 'size'), 'create');
-  const { seconds } = timed(() => { fold(all, MANY, store); return {}; });
+  const { seconds } = timed(() => {
+    fold(all, MANY, store);
+    return {};
+  });
   store.close();
   const bytes = statSync(store.file).size;
   const again = new Store(store.folder, 'read');
   const read = timed(() => ({ summary: storedSummary(again.read(1, { toTell: true }), store.folder) }));
-  print(`${MANY.toLocaleString('en')} outcomes: ${(bytes / 1e6).toFixed(0)} MB, written in ${seconds.toFixed(0)} s, read for show in ${read.seconds.toFixed(2)} s `
-    + `(${read.summary.seeds.toLocaleString('en')} seeds, digest ${read.summary.digest})`);
+  print(
+    `${MANY.toLocaleString('en')} outcomes: ${(bytes / 1e6).toFixed(0)} MB, written in ${seconds.toFixed(0)} s, read for show in ${read.seconds.toFixed(2)} s ` +
+      `(${read.summary.seeds.toLocaleString('en')} seeds, digest ${read.summary.digest})`,
+  );
 }
 
 /** Adds up `count` results by repeating the given ones. Stores them if `store` is not null. */
@@ -67,11 +104,16 @@ function fold(all: readonly SeedResult[], count: number, store: Store | null): v
   for (let seed = 0; seed < count; seed++) {
     const result = all[seed % all.length];
     if (result?.type !== 'ran') throw new Error('every seed runs');
-    const next = { ...result, seed, states: count === MANY ? [...result.states ?? [], seed + 1] : result.states ?? [] };
+    const next = {
+      ...result,
+      seed,
+      states: count === MANY ? [...(result.states ?? []), seed + 1] : (result.states ?? []),
+    };
     whole.add(next);
     writer?.note(next, whole, false);
     const isLast = seed === count - 1;
-    if (seed % BATCH === BATCH - 1 || isLast) writer?.commit(whole, { seedsOver: isLast, stopped: false, wallSeconds: 1 });
+    if (seed % BATCH === BATCH - 1 || isLast)
+      writer?.commit(whole, { seedsOver: isLast, stopped: false, wallSeconds: 1 });
   }
   writer?.end('ended', 0, null);
 }

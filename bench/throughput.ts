@@ -42,8 +42,10 @@ async function chaos(): Promise<void> {
   print('the default profile, five nodes, one thread, all checkers on');
   print(`  ${rate(checked)} events/s (${checked.toFixed(0)} ns an event), without checkers ${rate(bare)}`);
   print(`  observing and checking: ${(checked - bare).toFixed(0)} ns an event`);
-  print(`  a bare push and pop at the mean depth of ${depth.toFixed(0)}: ${queue.toFixed(0)} ns, so an event costs `
-    + `${(checked / queue).toFixed(1)} times that`);
+  print(
+    `  a bare push and pop at the mean depth of ${depth.toFixed(0)}: ${queue.toFixed(0)} ns, so an event costs ` +
+      `${(checked / queue).toFixed(1)} times that`,
+  );
   print(`  events in a run: median ${events[SEEDS >> 1] ?? 0}, longest ${events[SEEDS - 1] ?? 0}`);
 }
 
@@ -56,8 +58,11 @@ function larger(): void {
   const costOf = (testCase: Case): number => perEvent([() => run(testCase, raftSystem).events]);
   print(`the time of an event, relative to the usual run of the same seed, over ${LARGER_SEEDS} seeds`);
   for (const [name, caseOf] of Object.entries(kinds)) {
-    const ratios = seeds(LARGER_SEEDS).map((seed) => costOf(caseOf(seed)) / costOf(chaosCase(seed))).sort((a, b) => a - b);
-    const percentile = (percent: number): string => (ratios[Math.ceil((LARGER_SEEDS * percent) / 100) - 1] ?? NaN).toFixed(2);
+    const ratios = seeds(LARGER_SEEDS)
+      .map((seed) => costOf(caseOf(seed)) / costOf(chaosCase(seed)))
+      .sort((a, b) => a - b);
+    const percentile = (percent: number): string =>
+      (ratios[Math.ceil((LARGER_SEEDS * percent) / 100) - 1] ?? NaN).toFixed(2);
     print(`  ${name}: median ${percentile(50)}, 90th percentile ${percentile(90)}, highest ${percentile(100)}`);
   }
 }
@@ -73,8 +78,10 @@ function calm(): void {
     const loadedSeconds = median(() => secondsOf(runLoaded));
     print(`a calm cluster of five, checkers ${checkers ? 'on' : 'off'}`);
     print(`  idle: ${whole(IDLE_SECONDS / idleSeconds)} virtual seconds a second`);
-    print(`  at 100 requests a second: ${whole(messages / loadedSeconds)} messages delivered a second, `
-      + `${whole(LOADED_SECONDS / loadedSeconds)} virtual seconds a second`);
+    print(
+      `  at 100 requests a second: ${whole(messages / loadedSeconds)} messages delivered a second, ` +
+        `${whole(LOADED_SECONDS / loadedSeconds)} virtual seconds a second`,
+    );
     if (!hasEtcd) continue;
     // The machine changes its speed, so the two run alternately.
     const ratio = median(() => messages / secondsOf(runLoaded) / (etcdRate() ?? NaN), ETCD_ROUNDS);
@@ -109,7 +116,9 @@ function restarts(): void {
       });
       return `${rate(nanoseconds)} over ${seconds} virtual seconds`;
     });
-    print(`  ${snapshotEntries === 0 ? 'without snapshots' : `a snapshot every ${snapshotEntries} entries`}: ${figures.join(', ')}`);
+    print(
+      `  ${snapshotEntries === 0 ? 'without snapshots' : `a snapshot every ${snapshotEntries} entries`}: ${figures.join(', ')}`,
+    );
   }
 }
 

@@ -12,8 +12,10 @@ if (existsSync(program)) {
   const folder = fileURLToPath(new URL('..', import.meta.url));
   // A package that npm installs from git without install scripts has no sources to build from.
   const canBuild = existsSync(new URL('../scripts/build.mjs', import.meta.url));
-  process.stderr.write(canBuild
-    ? `whitewater is not built yet; to build it, run: cd ${folder} && npm install && npm run build\n`
-    : 'whitewater is not built, because npm installed it from git without install scripts; run npm uninstall whitewater, and install it again with --ignore-scripts=false\n');
+  process.stderr.write(
+    canBuild
+      ? `whitewater is not built yet; to build it, run: cd ${folder} && npm install && npm run build\n`
+      : 'whitewater is not built, because npm installed it from git without install scripts; run npm uninstall whitewater, and install it again with --ignore-scripts=false\n',
+  );
   process.exitCode = 4;
 }

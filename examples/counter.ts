@@ -9,7 +9,15 @@
  * an acknowledged addition is never lost, and that every node finally counts it.
  */
 import {
-  defineSystem, digestJson, type Effect, type Inspection, type Moment, type NodeId, type Parsed, type Protocol, type Violation,
+  defineSystem,
+  digestJson,
+  type Effect,
+  type Inspection,
+  type Moment,
+  type NodeId,
+  type Parsed,
+  type Protocol,
+  type Violation,
 } from 'whitewater';
 
 interface Settings {
@@ -61,7 +69,11 @@ const protocol: Protocol<Counter> = {
         // An empty write is durable as soon as all earlier writes are. So no node receives a tally that can
         // still be lost.
         const others = state.nodes.filter((node) => node !== state.id);
-        const then = others.map((to): Effect<Counter> => ({ type: 'send', to, message: { type: 'gossip', tally: own } }));
+        const then = others.map((to): Effect<Counter> => ({
+          type: 'send',
+          to,
+          message: { type: 'gossip', tally: own },
+        }));
         return [{ type: 'persist', delta: [], then }, gossipTimer(state.settings)];
       }
       case 'resumed':
@@ -69,7 +81,9 @@ const protocol: Protocol<Counter> = {
     }
   },
   bytes: () => 8,
-  fingerprint: (message, sink) => { sink.word(message.tally); },
+  fingerprint: (message, sink) => {
+    sink.word(message.tally);
+  },
   fingerprintRecord: digestJson,
 };
 
@@ -86,8 +100,10 @@ function sum(state: State): number {
 /** A planted bug: replies and messages do not wait for the disk. */
 const hasty: Protocol<Counter> = {
   ...protocol,
-  step: (state, event) => protocol.step(state, event).flatMap((effect) =>
-    (effect.type === 'persist' ? [{ ...effect, then: [] }, ...effect.then] : [effect])),
+  step: (state, event) =>
+    protocol
+      .step(state, event)
+      .flatMap((effect) => (effect.type === 'persist' ? [{ ...effect, then: [] }, ...effect.then] : [effect])),
 };
 
 /** The checker. It compares the number of acknowledged additions with the count of each node at the end. */
@@ -103,10 +119,18 @@ function inspect(_settings: Settings, moment: Moment): Inspection {
     unknowns: [],
     goals: () => ({ 'an addition was acknowledged': added, 'a node crashed': crashes }),
     observer: {
-      booted: (id, state: State) => { up.set(id, state); },
-      crashed: () => { crashes++; },
-      retired: (id) => { up.delete(id); },
-      invoked: (client, operation, command) => { if (command === 'add') adding.add(`${client}/${operation}`); },
+      booted: (id, state: State) => {
+        up.set(id, state);
+      },
+      crashed: () => {
+        crashes++;
+      },
+      retired: (id) => {
+        up.delete(id);
+      },
+      invoked: (client, operation, command) => {
+        if (command === 'add') adding.add(`${client}/${operation}`);
+      },
       returned: (client, operation, answer) => {
         if (adding.delete(`${client}/${operation}`) && answer.type === 'ok') added++;
       },
@@ -114,9 +138,15 @@ function inspect(_settings: Settings, moment: Moment): Inspection {
       ended: (calm) => {
         if (!calm || least() >= added) return;
         violations.push({
-          checker: 'nothing-forgotten', class: 'client', clause: 'forgotten', signature: 'nothing-forgotten/forgotten',
+          checker: 'nothing-forgotten',
+          class: 'client',
+          clause: 'forgotten',
+          signature: 'nothing-forgotten/forgotten',
           message: `${added} additions were acknowledged, but in the end a node counts only ${least()}.`,
-          source: 'the promise of the counter', node: null, event: moment.event, timeUs: moment.nowUs,
+          source: 'the promise of the counter',
+          node: null,
+          event: moment.event,
+          timeUs: moment.nowUs,
         });
       },
     },
@@ -125,7 +155,8 @@ function inspect(_settings: Settings, moment: Moment): Inspection {
 
 function parseSettings(value: unknown): Parsed<Settings> {
   const gossipUs: unknown = typeof value === 'object' && value !== null ? Reflect.get(value, 'gossipUs') : undefined;
-  if (typeof gossipUs === 'number' && Number.isSafeInteger(gossipUs) && gossipUs > 0) return { ok: true, value: { gossipUs } };
+  if (typeof gossipUs === 'number' && Number.isSafeInteger(gossipUs) && gossipUs > 0)
+    return { ok: true, value: { gossipUs } };
   return { ok: false, problems: [{ path: 'gossipUs', problem: 'must be a positive whole number', value: gossipUs }] };
 }
 
@@ -139,19 +170,31 @@ function parseJournal(records: readonly unknown[]): Parsed<readonly number[]> {
 export const system = defineSystem<Counter>({
   name: 'counter',
   protocol,
-  mutants: [{
-    id: 'ack-before-sync', area: 'durability', difficulty: 'easy', protocol: hasty, source: 'the promise of the counter',
-    explanation: 'A node replies before its tally is durable, and can restart with a smaller one.',
-  }],
-  workload: () => ({ ok: true, value: {
-    client: () => ({ operation: (_ordinal, draw) => (draw.chance(700_000) ? 'add' : 'count') }), probes: ['count', 'add'],
-  } }),
+  mutants: [
+    {
+      id: 'ack-before-sync',
+      area: 'durability',
+      difficulty: 'easy',
+      protocol: hasty,
+      source: 'the promise of the counter',
+      explanation: 'A node replies before its tally is durable, and can restart with a smaller one.',
+    },
+  ],
+  workload: () => ({
+    ok: true,
+    value: {
+      client: () => ({ operation: (_ordinal, draw) => (draw.chance(700_000) ? 'add' : 'count') }),
+      probes: ['count', 'add'],
+    },
+  }),
   points: { write: { effect: 'persist', matches: (effect) => effect.type === 'persist' && effect.delta.length > 0 } },
   messages: ['gossip'],
   timers: ['gossip'],
   parseSettings,
-  parseCommand: (value) => (value === 'add' || value === 'count' ? { ok: true, value }
-    : { ok: false, problems: [{ path: '', problem: 'must be "add" or "count"', value }] }),
+  parseCommand: (value) =>
+    value === 'add' || value === 'count'
+      ? { ok: true, value }
+      : { ok: false, problems: [{ path: '', problem: 'must be "add" or "count"', value }] },
   parseJournal,
   inspect,
   swarm: {
@@ -160,22 +203,46 @@ export const system = defineSystem<Counter>({
     reactionUs: ({ gossipUs }) => 4 * gossipUs,
     recoveryUs: ({ gossipUs }) => 1000 * gossipUs,
     // Crashes aimed at the moment after a write has begun: a hasty node has already replied.
-    attacks: (stream, _nodes, _settings, { syncUs }) => Array.from({ length: stream.between(1, 5) }, () => ({
-      type: 'crash', node: 'subject', downUs: syncUs, afterUs: stream.below(syncUs),
-      when: { point: 'write', nth: stream.between(1, 50), side: 'after' },
-    })),
+    attacks: (stream, _nodes, _settings, { syncUs }) =>
+      Array.from({ length: stream.between(1, 5) }, () => ({
+        type: 'crash',
+        node: 'subject',
+        downUs: syncUs,
+        afterUs: stream.below(syncUs),
+        when: { point: 'write', nth: stream.between(1, 50), side: 'after' },
+      })),
   },
-  profiles: [{
-    name: 'default', description: 'Three or five nodes and all kinds of faults.', sizes: [3, 5], chaos: [20, 60],
-    faults: ['crash', 'pause', 'partition', 'clog', 'slow-disk', 'loss', 'duplication', 'heavy-tail', 'torn-write', 'attack'],
-  }],
+  profiles: [
+    {
+      name: 'default',
+      description: 'Three or five nodes and all kinds of faults.',
+      sizes: [3, 5],
+      chaos: [20, 60],
+      faults: [
+        'crash',
+        'pause',
+        'partition',
+        'clog',
+        'slow-disk',
+        'loss',
+        'duplication',
+        'heavy-tail',
+        'torn-write',
+        'attack',
+      ],
+    },
+  ],
   narrate: {
     message: ({ tally }) => `reports a tally of ${tally}`,
-    event: (event) => (event.type === 'request' ? `receives the command "${event.command}"` : `handles a ${event.type}`),
-    effect: (effect) => (effect.type === 'persist' && effect.delta.length > 0 ? `writes its tally, ${effect.delta.join()}` : null),
+    event: (event) =>
+      event.type === 'request' ? `receives the command "${event.command}"` : `handles a ${event.type}`,
+    effect: (effect) =>
+      effect.type === 'persist' && effect.delta.length > 0 ? `writes its tally, ${effect.delta.join()}` : null,
     changes: () => ({ tell: () => [] }),
     command: (command) => command,
     record: (tally) => `tally ${tally}`,
-    state: (state) => [`counts ${sum(state)}: ${Array.from(state.tallies, ([node, tally]) => `${tally} of node ${node}`).join(', ')}`],
+    state: (state) => [
+      `counts ${sum(state)}: ${Array.from(state.tallies, ([node, tally]) => `${tally} of node ${node}`).join(', ')}`,
+    ],
   },
 });

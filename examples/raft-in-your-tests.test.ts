@@ -16,12 +16,25 @@ const TIMEOUT_MS = 120_000;
 
 /** Every plan contains crashes and restarts. */
 export const survives = (options: PlanOptions = {}) =>
-  fc.property(plan({ profile: 'crashes', ...options }), (drawn) => { expect(drawn).toSurvive(); });
+  fc.property(plan({ profile: 'crashes', ...options }), (drawn) => {
+    expect(drawn).toSurvive();
+  });
 
-test('Raft survives crashes', () => {
-  fc.assert(survives(), { numRuns: 30 });
-}, TIMEOUT_MS);
+test(
+  'Raft survives crashes',
+  () => {
+    fc.assert(survives(), { numRuns: 30 });
+  },
+  TIMEOUT_MS,
+);
 
-test('Raft serves its clients under all kinds of faults', () => {
-  fc.assert(fc.property(plan(), (drawn) => runPlan(drawn).ok), { numRuns: 30 });
-}, TIMEOUT_MS);
+test(
+  'Raft serves its clients under all kinds of faults',
+  () => {
+    fc.assert(
+      fc.property(plan(), (drawn) => runPlan(drawn).ok),
+      { numRuns: 30 },
+    );
+  },
+  TIMEOUT_MS,
+);

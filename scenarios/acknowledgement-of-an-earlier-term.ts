@@ -38,7 +38,14 @@ export default scenario({
       cluster.deliverAll({ from: 3 });
       cluster.deliverAll({ to: 3 });
     }
-    world.expect('the logs of nodes 1 and 2', [cluster.log(1), cluster.log(2)], [[1, 2], [1, 2]]);
+    world.expect(
+      'the logs of nodes 1 and 2',
+      [cluster.log(1), cluster.log(2)],
+      [
+        [1, 2],
+        [1, 2],
+      ],
+    );
 
     world.tell('Node 1 leads again, in term 3. Then the acknowledgement of term 1 arrives.');
     cluster.stand(1, [4, 5]);

@@ -34,8 +34,11 @@ export default scenario({
     cluster.run(20);
     world.expect('after 20 ms node 2 has the entry in memory', cluster.log(2), [1, 1]);
     world.expect('the client has no answer yet', first.outcome, 'no answer');
-    cluster.until('the client gets its answer when the disk of node 2 has finished', () => first.answer?.type === 'ok',
-      { withinMs: 50 });
+    cluster.until(
+      'the client gets its answer when the disk of node 2 has finished',
+      () => first.answer?.type === 'ok',
+      { withinMs: 50 },
+    );
 
     world.tell('The client writes again. Before the disk has finished, nodes 1 and 2 crash.');
     const second = client.ask(1, put('x', 2));
@@ -44,7 +47,9 @@ export default scenario({
     cluster.crash(2, { keeps: 0 });
     world.expect('node 2 has lost the second write, but not the first', cluster.log(2), [1, 1]);
 
-    world.tell('Nodes 2 and 3 are running again, without node 1. Only node 2 can win the election, because node 3 has neither write.');
+    world.tell(
+      'Nodes 2 and 3 are running again, without node 1. Only node 2 can win the election, because node 3 has neither write.',
+    );
     cluster.restart(2);
     cluster.heal();
     cluster.until('node 2 leads', () => cluster.role(2) === 'leader', { withinMs: 3000 });

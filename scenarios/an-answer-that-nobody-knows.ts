@@ -25,7 +25,11 @@ export default scenario({
     const write = client.ask(1, put('x', 'late'));
     cluster.deliverAll({ from: 1, to: 2, kind: 'appendEntries' });
     cluster.dropAll();
-    world.expect('the write is on two nodes, but not committed', [cluster.lastIndex(2), cluster.commitIndex(1)], [2, 1]);
+    world.expect(
+      'the write is on two nodes, but not committed',
+      [cluster.lastIndex(2), cluster.commitIndex(1)],
+      [2, 1],
+    );
 
     world.tell('Node 2 starts an election. Node 1 learns of term 2 and steps down.');
     cluster.stand(2, [1, 3]);
@@ -36,7 +40,10 @@ export default scenario({
     cluster.letTalk(1, 2, 3);
     cluster.heartbeat(2);
     cluster.letTalk(1, 2, 3);
-    world.expect('the write took effect after all, on every node',
-      cluster.nodes.map((node) => cluster.value(node, 'x')), ['late', 'late', 'late']);
+    world.expect(
+      'the write took effect after all, on every node',
+      cluster.nodes.map((node) => cluster.value(node, 'x')),
+      ['late', 'late', 'late'],
+    );
   },
 });

@@ -32,8 +32,11 @@ export default scenario({
     cluster.run(30);
     cluster.propose(1, takeSnapshot());
     cluster.run(5);
-    world.expect('the write succeeds, and the log of node 1 is empty',
-      [second.outcome, cluster.snapshotIndex(1), cluster.log(1)], [null, 3, []]);
+    world.expect(
+      'the write succeeds, and the log of node 1 is empty',
+      [second.outcome, cluster.snapshotIndex(1), cluster.log(1)],
+      [null, 3, []],
+    );
 
     world.tell('Node 3 is connected again. There are no new writes.');
     cluster.heal();

@@ -41,7 +41,15 @@ export default scenario({
 
     world.tell('All messages are delivered. The others refuse their pre-votes, and node 5 no longer asks for them.');
     cluster.letTalk(...cluster.nodes);
-    world.expect('all nodes have the same log', cluster.logs(), cluster.nodes.map(() => [1, 1]));
-    world.expect('no node has started another term', cluster.nodes.map((node) => cluster.term(node)), [1, 1, 1, 1, 1]);
+    world.expect(
+      'all nodes have the same log',
+      cluster.logs(),
+      cluster.nodes.map(() => [1, 1]),
+    );
+    world.expect(
+      'no node has started another term',
+      cluster.nodes.map((node) => cluster.term(node)),
+      [1, 1, 1, 1, 1],
+    );
   },
 });

@@ -17,8 +17,9 @@ export default scenario({
   play(world) {
     const cluster = world.cluster({ nodes: 3 });
     cluster.timeout(3);
-    cluster.until('all nodes follow node 3', () => cluster.nodes.every((node) => cluster.commitIndex(node) === 1),
-      { withinMs: 100 });
+    cluster.until('all nodes follow node 3', () => cluster.nodes.every((node) => cluster.commitIndex(node) === 1), {
+      withinMs: 100,
+    });
 
     world.tell('Node 3 leads. It commits a write with node 2 while node 1 is isolated. Then node 3 crashes.');
     cluster.isolate(1);

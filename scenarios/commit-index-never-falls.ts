@@ -30,7 +30,9 @@ export default scenario({
     if (late === undefined) return;
     cluster.letTalk(1, 3);
 
-    world.tell('A client writes twice. Both writes reach node 2, and the first one also reaches node 3. The heartbeat is still in transit.');
+    world.tell(
+      'A client writes twice. Both writes reach node 2, and the first one also reaches node 3. The heartbeat is still in transit.',
+    );
     client.ask(1, put('x', 'old'));
     cluster.deliverAll(withEntries);
     cluster.deliverAll({ from: 2, to: 1 });
@@ -43,10 +45,15 @@ export default scenario({
     const seen = write.answer?.type === 'ok' ? write.answer.result.index : 0;
     world.expect('the second write is at index 3', seen, 3);
     cluster.heartbeat(1);
-    const heartbeats = cluster.messages({ from: 1, to: 2, kind: 'appendEntries' }).filter(({ name }) => name !== late.name);
+    const heartbeats = cluster
+      .messages({ from: 1, to: 2, kind: 'appendEntries' })
+      .filter(({ name }) => name !== late.name);
     for (const heartbeat of heartbeats) cluster.deliver(heartbeat);
-    world.expect('nodes 2 and 3 have committed different parts of the log',
-      [cluster.commitIndex(2), cluster.commitIndex(3)], [3, 2]);
+    world.expect(
+      'nodes 2 and 3 have committed different parts of the log',
+      [cluster.commitIndex(2), cluster.commitIndex(3)],
+      [3, 2],
+    );
 
     world.tell('Now the late heartbeat reaches node 2. The client reads from node 2 and then from node 3.');
     cluster.deliver(late);
@@ -54,10 +61,16 @@ export default scenario({
     const first = client.ask(2, read('x', 'stale', seen));
     const told = first.answer?.type === 'ok' ? first.answer.result.index : 0;
     world.expect('node 2 answers, with the correct index', [first.outcome, told], ['new', 3]);
-    world.expect('node 3 refuses, because it is behind', client.ask(3, read('x', 'stale', told)).outcome, 'refused: behind');
+    world.expect(
+      'node 3 refuses, because it is behind',
+      client.ask(3, read('x', 'stale', told)).outcome,
+      'refused: behind',
+    );
   },
 });
 
 const withEntries: Filter = {
-  from: 1, to: 2, where: (message) => message.type === 'appendEntries' && message.entries.length > 0,
+  from: 1,
+  to: 2,
+  where: (message) => message.type === 'appendEntries' && message.entries.length > 0,
 };

@@ -30,7 +30,9 @@ export default scenario({
 
     const last = other.ask(1, put('y', 1));
     const value = other.ask(1, get('x'));
-    cluster.until('the second client reads the value', () => last.answer !== null && value.answer !== null, { withinMs: 100 });
+    cluster.until('the second client reads the value', () => last.answer !== null && value.answer !== null, {
+      withinMs: 100,
+    });
     world.expect('it is that of the first client', value.outcome, 'b');
   },
 });

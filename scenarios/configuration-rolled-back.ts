@@ -26,23 +26,34 @@ export default scenario({
   play(world) {
     const cluster = world.cluster({ nodes: 5, network: 'held' });
 
-    world.tell('Node 1 leads all five nodes and removes node 5. Only node 2 gets this entry before the network partition.');
+    world.tell(
+      'Node 1 leads all five nodes and removes node 5. Only node 2 gets this entry before the network partition.',
+    );
     cluster.stand(1, [2, 3, 4, 5]);
     cluster.letTalk(...all);
     const removal = cluster.propose(1, removeNode(5));
     cluster.letTalk(1, 2);
     cluster.partition([1, 2], [3, 4, 5]);
     cluster.dropAll();
-    world.expect('nodes 1 and 2 use four voters', [1, 2].map((node) => cluster.configuration(node).voters),
-      [[1, 2, 3, 4], [1, 2, 3, 4]]);
+    world.expect(
+      'nodes 1 and 2 use four voters',
+      [1, 2].map((node) => cluster.configuration(node).voters),
+      [
+        [1, 2, 3, 4],
+        [1, 2, 3, 4],
+      ],
+    );
     world.expect('the change is not committed', removal.outcome, 'no answer');
 
     world.tell('Node 2 takes a snapshot of the committed state and restarts. Its log still contains the change.');
     cluster.propose(2, takeSnapshot());
     cluster.crash(2);
     cluster.restart(2);
-    world.expect('it still uses four voters', [cluster.snapshotIndex(2), cluster.configuration(2).voters],
-      [1, [1, 2, 3, 4]]);
+    world.expect(
+      'it still uses four voters',
+      [cluster.snapshotIndex(2), cluster.configuration(2).voters],
+      [1, [1, 2, 3, 4]],
+    );
 
     world.tell('Node 3 starts an election for term 2. It uses five voters, so it wins with the votes of 4 and 5.');
     cluster.stand(3, [4, 5]);
@@ -55,10 +66,17 @@ export default scenario({
     cluster.heal();
     cluster.heartbeat(3);
     cluster.letTalk(...all);
-    world.expect('all nodes use five voters again', all.map((node) => cluster.configuration(node).voters),
-      all.map(() => all));
+    world.expect(
+      'all nodes use five voters again',
+      all.map((node) => cluster.configuration(node).voters),
+      all.map(() => all),
+    );
     world.expect('the operator is told that the outcome is unknown', removal.outcome, 'unknown');
-    world.expect('all logs have the same last entries', all.map((node) => cluster.log(node).slice(-2)), all.map(() => [2, 2]));
+    world.expect(
+      'all logs have the same last entries',
+      all.map((node) => cluster.log(node).slice(-2)),
+      all.map(() => [2, 2]),
+    );
 
     world.tell('The operator sees that node 5 is still a member, and repeats the request.');
     const again = cluster.propose(3, removeNode(5));

@@ -28,7 +28,10 @@ export default scenario({
     for (const protection of [false, true]) {
       const how = protection ? 'with PreVote and CheckQuorum' : 'as in the paper';
       const cluster = world.cluster({
-        name: how, nodes: 5, log: [1], logs: { 2: [1, 1] },
+        name: how,
+        nodes: 5,
+        log: [1],
+        logs: { 2: [1, 1] },
         settings: { preVote: protection, checkQuorum: protection },
       });
       world.tell(`${how}: only the links 1-2 and 1-3 work, and the log of node 2 is one entry ahead.`);
@@ -36,16 +39,22 @@ export default scenario({
       cluster.run(30_000);
       const highest = Math.max(...cluster.nodes.map((node) => cluster.term(node)));
       const terms = Array.from({ length: highest }, (_, i) => i + 1);
-      world.expect('no leader is elected in 30 seconds',
-        terms.flatMap((term) => cluster.leadersOf(term)), []);
-      world.expect(protection ? 'no node even became a candidate' : 'although there were many elections',
-        protection ? terms.length === 1 : terms.length > 50);
+      world.expect(
+        'no leader is elected in 30 seconds',
+        terms.flatMap((term) => cluster.leadersOf(term)),
+        [],
+      );
+      world.expect(
+        protection ? 'no node even became a candidate' : 'although there were many elections',
+        protection ? terms.length === 1 : terms.length > 50,
+      );
       world.expect('the logs have not changed', cluster.logs(), [[1], [1, 1], [1], [1], [1]]);
 
       world.tell('The link 2-3 works again, so three nodes are connected pairwise.');
       cluster.connect([1, 2], [1, 3], [2, 3]);
-      cluster.until('node 2 leads, because it has the newest log', () => cluster.role(2) === 'leader',
-        { withinMs: 5000 });
+      cluster.until('node 2 leads, because it has the newest log', () => cluster.role(2) === 'leader', {
+        withinMs: 5000,
+      });
       const write = cluster.propose(2, put('x', 1));
       cluster.until('a write succeeds', () => write.answer?.type === 'ok', { withinMs: 1000 });
       world.expect('the additional entry of node 2 is committed', cluster.value(2, 'x2'), 1);

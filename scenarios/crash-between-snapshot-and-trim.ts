@@ -22,10 +22,15 @@ export default scenario({
     world.tell('Three writes append a letter each to x. All nodes apply them.');
     for (const letter of ['a', 'b', 'c']) cluster.propose(1, append('x', letter));
     cluster.run(100);
-    world.expect('all nodes have all three letters', cluster.nodes.map((node) => cluster.value(node, 'x')),
-      ['abc', 'abc', 'abc']);
+    world.expect(
+      'all nodes have all three letters',
+      cluster.nodes.map((node) => cluster.value(node, 'x')),
+      ['abc', 'abc', 'abc'],
+    );
 
-    world.tell('Node 2 takes a snapshot, which is on disk after 5 ms. Then it trims its log, which takes another 5 ms.');
+    world.tell(
+      'Node 2 takes a snapshot, which is on disk after 5 ms. Then it trims its log, which takes another 5 ms.',
+    );
     const compaction = cluster.propose(2, takeSnapshot());
     cluster.run(7);
     world.expect('the snapshot is taken', [compaction.outcome, cluster.snapshotIndex(2)], [null, 4]);
@@ -40,8 +45,11 @@ export default scenario({
     cluster.restart(2);
     cluster.propose(1, append('x', 'd'));
     cluster.until('it has applied the next write', () => cluster.commitIndex(2) === 5, { withinMs: 200 });
-    world.expect('each letter is there once on all nodes',
-      cluster.nodes.map((node) => cluster.value(node, 'x')), ['abcd', 'abcd', 'abcd']);
+    world.expect(
+      'each letter is there once on all nodes',
+      cluster.nodes.map((node) => cluster.value(node, 'x')),
+      ['abcd', 'abcd', 'abcd'],
+    );
     world.expect('the log starts after the snapshot', cluster.log(2), [1]);
   },
 });

@@ -25,9 +25,15 @@ export default scenario({
     cluster.stand(1, [2, 3]);
     cluster.deliver({ from: 1, to: 3, kind: 'appendEntries' });
     cluster.deliver({ from: 3, to: 1, kind: 'appendEntriesReply' });
-    world.expect('the logs', cluster.logs(), [[1, 3, 4], [1, 3], [1, 2, 2, 2]]);
+    world.expect('the logs', cluster.logs(), [
+      [1, 3, 4],
+      [1, 3],
+      [1, 2, 2, 2],
+    ]);
 
-    world.tell('Node 1 sends the correct entries. Node 3 removes three entries and appends two, but crashes before it has finished.');
+    world.tell(
+      'Node 1 sends the correct entries. Node 3 removes three entries and appends two, but crashes before it has finished.',
+    );
     cluster.slowDisk(3, 50);
     cluster.deliver({ from: 1, to: 3, kind: 'appendEntries' });
     world.expect('in memory, node 3 has the log of node 1', cluster.log(3), [1, 3, 4]);
@@ -43,7 +49,15 @@ export default scenario({
     cluster.letTalk(1, 2, 3);
     cluster.heartbeat(1);
     cluster.letTalk(1, 2, 3);
-    world.expect('all logs are equal', cluster.logs(), [[1, 3, 4], [1, 3, 4], [1, 3, 4]]);
-    world.expect('all entries are committed', cluster.nodes.map((node) => cluster.commitIndex(node)), [3, 3, 3]);
+    world.expect('all logs are equal', cluster.logs(), [
+      [1, 3, 4],
+      [1, 3, 4],
+      [1, 3, 4],
+    ]);
+    world.expect(
+      'all entries are committed',
+      cluster.nodes.map((node) => cluster.commitIndex(node)),
+      [3, 3, 3],
+    );
   },
 });

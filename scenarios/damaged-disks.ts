@@ -27,7 +27,10 @@ export default scenario({
       cluster.crash(node, { downMs: 10 });
     }
     cluster.run(100);
-    world.expect('they refuse to run', [1, 2, 3].every((node) => !cluster.isUp(node)));
+    world.expect(
+      'they refuse to run',
+      [1, 2, 3].every((node) => !cluster.isUp(node)),
+    );
     cluster.until('one of the others leads', () => (cluster.leader() ?? 0) > 3, { withinMs: 2000 });
     world.expect('a read and a write succeed', cluster.recover({ withinMs: 1000 }));
   },

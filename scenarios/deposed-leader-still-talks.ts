@@ -25,12 +25,19 @@ export default scenario({
     for (const node of [2, 3]) cluster.cut(node, 1);
     for (const node of [2, 3]) cluster.timeout(node);
     cluster.run(10);
-    world.expect('both are candidates and have voted for themselves', [cluster.role(2), cluster.role(3)], ['candidate', 'candidate']);
+    world.expect(
+      'both are candidates and have voted for themselves',
+      [cluster.role(2), cluster.role(3)],
+      ['candidate', 'candidate'],
+    );
     world.expect('node 1 knows nothing of this', [cluster.role(1), cluster.term(1)], ['leader', 1]);
 
     world.tell('Node 1 continues to send heartbeats.');
-    const next = cluster.until('one of the others wins the next election', () => cluster.leaders().find((node) => node !== 1),
-      { withinMs: 2000 });
+    const next = cluster.until(
+      'one of the others wins the next election',
+      () => cluster.leaders().find((node) => node !== 1),
+      { withinMs: 2000 },
+    );
     const write = cluster.propose(next, put('x', 1));
     cluster.until('it commits a write', () => write.answer?.type === 'ok', { withinMs: 100 });
   },

@@ -20,7 +20,9 @@ export default scenario({
   play(world) {
     const cluster = world.cluster({ nodes: 3, network: 'held' });
 
-    world.tell('Nodes 1 and 3 both start an election for term 1. The request of node 1 reaches node 2 first and gets its vote.');
+    world.tell(
+      'Nodes 1 and 3 both start an election for term 1. The request of node 1 reaches node 2 first and gets its vote.',
+    );
     cluster.timeout(1);
     cluster.timeout(3);
     cluster.deliver({ from: 1, to: 2, kind: 'requestVote' });

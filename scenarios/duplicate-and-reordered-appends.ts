@@ -38,7 +38,11 @@ export default scenario({
     cluster.deliver(second);
     world.expect('node 2 has the first two entries', cluster.log(2), [1, 1]);
     cluster.deliverAll({ from: 2, to: 1 });
-    cluster.deliverAll({ from: 1, to: 2, where: (message) => message.type === 'appendEntries' && message.prevLogIndex === 2 });
+    cluster.deliverAll({
+      from: 1,
+      to: 2,
+      where: (message) => message.type === 'appendEntries' && message.prevLogIndex === 2,
+    });
     cluster.deliverAll({ from: 2, to: 1 });
     world.expect('all three are committed', cluster.commitIndex(1), 3);
 

@@ -17,16 +17,26 @@ export default scenario({
   play(world) {
     const cluster = world.cluster({ nodes: 4, network: 'held' });
 
-    world.tell('A network partition separates nodes 1 and 2 from 3 and 4. On each side, a node starts an election for term 1.');
+    world.tell(
+      'A network partition separates nodes 1 and 2 from 3 and 4. On each side, a node starts an election for term 1.',
+    );
     cluster.partition([1, 2], [3, 4]);
     cluster.stand(1, [2]);
     cluster.stand(3, [4]);
-    world.expect('each candidate has two of four votes', cluster.nodes.map((node) => cluster.votedFor(node)),
-      [1, 1, 3, 3]);
-    world.expect('neither becomes leader', [cluster.leadersOf(1), cluster.role(1), cluster.role(3)],
-      [[], 'candidate', 'candidate']);
+    world.expect(
+      'each candidate has two of four votes',
+      cluster.nodes.map((node) => cluster.votedFor(node)),
+      [1, 1, 3, 3],
+    );
+    world.expect(
+      'neither becomes leader',
+      [cluster.leadersOf(1), cluster.role(1), cluster.role(3)],
+      [[], 'candidate', 'candidate'],
+    );
 
-    world.tell('The partition heals, and now only node 4 is isolated. Node 1 starts another election and gets three votes.');
+    world.tell(
+      'The partition heals, and now only node 4 is isolated. Node 1 starts another election and gets three votes.',
+    );
     cluster.dropAll();
     cluster.heal();
     cluster.isolate(4);
@@ -36,8 +46,7 @@ export default scenario({
     world.tell('A write needs three nodes too.');
     const write = cluster.propose(1, put('x', 1));
     cluster.letTalk(1, 2);
-    world.expect('on two of four nodes it is not committed', [cluster.commitIndex(1), write.outcome],
-      [0, 'no answer']);
+    world.expect('on two of four nodes it is not committed', [cluster.commitIndex(1), write.outcome], [0, 'no answer']);
     cluster.letTalk(1, 3);
     world.expect('on three nodes it is committed', [cluster.commitIndex(1), write.outcome], [2, null]);
   },

@@ -44,7 +44,9 @@ export default scenario({
       terms: { 1: 7 },
     });
 
-    world.tell('Node 1 starts an election for term 8. (c) and (d) refuse their votes, because their logs are more up-to-date.');
+    world.tell(
+      'Node 1 starts an election for term 8. (c) and (d) refuse their votes, because their logs are more up-to-date.',
+    );
     cluster.stand(1, [2, 3, 4, 5, 6, 7]);
     world.expect('node 1 leads term 8', cluster.leadersOf(8), [1]);
     world.expect('(c) and (d) did not vote for it', [cluster.votedFor(4), cluster.votedFor(5)], [null, null]);
@@ -56,21 +58,34 @@ export default scenario({
     world.expect('with (a) and (b), it is on three of seven nodes, which is not enough', cluster.commitIndex(1), 0);
     cluster.letTalk(1, 7);
     world.expect('with (f), it is on four of seven nodes and is committed', cluster.commitIndex(1), 11);
-    world.expect('the other logs have not changed', [cluster.log(4), cluster.log(5), cluster.log(6)], [
-      [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6], [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7], [1, 1, 1, 4, 4, 4, 4],
-    ]);
+    world.expect(
+      'the other logs have not changed',
+      [cluster.log(4), cluster.log(5), cluster.log(6)],
+      [
+        [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6],
+        [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7],
+        [1, 1, 1, 4, 4, 4, 4],
+      ],
+    );
 
     world.tell('The leader also repairs the logs of (c), (d) and (e).');
     cluster.letTalk(1, 4);
     cluster.letTalk(1, 5);
     cluster.letTalk(1, 6);
     const agreed = [...leaderLog, 8];
-    world.expect('all seven logs are equal', cluster.logs(), cluster.nodes.map(() => agreed));
+    world.expect(
+      'all seven logs are equal',
+      cluster.logs(),
+      cluster.nodes.map(() => agreed),
+    );
 
     world.tell('With the next heartbeat, all nodes learn the commit index.');
     cluster.heartbeat(1);
     cluster.letTalk(...cluster.nodes);
-    world.expect('all nodes have committed index 11', cluster.nodes.map((node) => cluster.commitIndex(node)),
-      cluster.nodes.map(() => 11));
+    world.expect(
+      'all nodes have committed index 11',
+      cluster.nodes.map((node) => cluster.commitIndex(node)),
+      cluster.nodes.map(() => 11),
+    );
   },
 });

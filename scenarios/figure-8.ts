@@ -45,7 +45,9 @@ export default scenario({
     world.expect('(c) the logs', cluster.logs(), logsOfC);
     world.expect('(c) index 2 is on a majority, but S1 has not committed it', cluster.commitIndex(1), 0);
 
-    world.tell('(d) S1 crashes. S5 restarts and wins term 5 with the votes of S2, S3 and S4, because its last entry is of term 3.');
+    world.tell(
+      '(d) S1 crashes. S5 restarts and wins term 5 with the votes of S2, S3 and S4, because its last entry is of term 3.',
+    );
     cluster.crash(1);
     cluster.dropAll({ from: 1 });
     cluster.restart(5);
@@ -53,13 +55,23 @@ export default scenario({
     cluster.stand(5, [2, 3, 4]);
     cluster.stand(5, [2, 3, 4]);
     world.expect('(d) S5 leads term 5', cluster.leadersOf(5), [5]);
-    world.tell('S5 makes all logs equal to its own. It overwrites index 2, which is correct because that entry was not committed.');
+    world.tell(
+      'S5 makes all logs equal to its own. It overwrites index 2, which is correct because that entry was not committed.',
+    );
     cluster.restart(1);
     cluster.heartbeat(5);
     cluster.letTalk(1, 2, 3, 4, 5);
-    world.expect('(d) the logs', cluster.logs(), [[1, 3], [1, 3], [1, 3], [1, 3], [1, 3]]);
+    world.expect('(d) the logs', cluster.logs(), [
+      [1, 3],
+      [1, 3],
+      [1, 3],
+      [1, 3],
+      [1, 3],
+    ]);
 
-    world.tell('(e) The same steps again up to (c). But now S1 replicates its entry of term 4 to a majority before it crashes.');
+    world.tell(
+      '(e) The same steps again up to (c). But now S1 replicates its entry of term 4 to a majority before it crashes.',
+    );
     const other = world.cluster({ ...options, name: '(e)' });
     a(other);
     b(other);
@@ -69,7 +81,9 @@ export default scenario({
     other.deliverAll({ from: [2, 3], to: 1 });
     world.expect('(e) the logs', other.logs(), [[1, 2, 4], [1, 2, 4], [1, 2, 4], [1], [1, 3]]);
     world.expect('(e) S1 has committed index 3, and with it index 2', other.commitIndex(1), 3);
-    world.tell('S1 crashes, and S5 starts elections. Its log ends in term 3. S2 and S3 refuse their votes, because their logs end in term 4.');
+    world.tell(
+      'S1 crashes, and S5 starts elections. Its log ends in term 3. S2 and S3 refuse their votes, because their logs end in term 4.',
+    );
     other.crash(1);
     other.dropAll({ from: 1 });
     other.restart(5);

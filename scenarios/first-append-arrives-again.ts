@@ -24,7 +24,10 @@ export default scenario({
     cluster.duplicateNext(1, 2, 'appendEntries');
     cluster.stand(1, [2]);
     const [first, copy] = cluster.messages({ from: 1, to: 2, kind: 'appendEntries' });
-    world.expect('the message contains the no-op', first?.message.type === 'appendEntries' && first.message.entries.length === 1);
+    world.expect(
+      'the message contains the no-op',
+      first?.message.type === 'appendEntries' && first.message.entries.length === 1,
+    );
     if (first === undefined || copy === undefined) return;
     const deliverOthers = (): void => {
       for (let round = 1; round <= 3; round++) {
@@ -41,8 +44,11 @@ export default scenario({
     cluster.heartbeat(1);
     deliverOthers();
     const compaction = cluster.propose(2, takeSnapshot());
-    world.expect('node 2 has discarded its log', [compaction.outcome, cluster.snapshotIndex(2), cluster.log(2)],
-      [null, 3, []]);
+    world.expect(
+      'node 2 has discarded its log',
+      [compaction.outcome, cluster.snapshotIndex(2), cluster.log(2)],
+      [null, 3, []],
+    );
 
     world.tell('Now the copy arrives.');
     cluster.deliver(copy);

@@ -21,8 +21,9 @@ export default scenario({
 
   play(world) {
     const cluster = world.cluster({ nodes: 3, settings: { checkQuorum: true } });
-    cluster.until('all nodes follow node 1', () => cluster.nodes.every((node) => cluster.commitIndex(node) === 1),
-      { withinMs: 1000 });
+    cluster.until('all nodes follow node 1', () => cluster.nodes.every((node) => cluster.commitIndex(node) === 1), {
+      withinMs: 1000,
+    });
 
     world.tell('Node 3 is isolated for two seconds and starts one election after another.');
     cluster.isolate(3);
@@ -35,12 +36,22 @@ export default scenario({
     world.tell('Node 3 is connected again. It rejects the messages of node 1, which learns of the higher term.');
     cluster.heal();
     cluster.until('node 1 gives up its old term', () => cluster.term(1) >= later, { withinMs: 1000 });
-    const next = cluster.until('there is a leader of a later term',
-      () => cluster.leaders().find((node) => cluster.term(node) >= later), { withinMs: 3000 });
+    const next = cluster.until(
+      'there is a leader of a later term',
+      () => cluster.leaders().find((node) => cluster.term(node) >= later),
+      { withinMs: 3000 },
+    );
     cluster.run(1000);
-    world.expect('all nodes are in its term',
-      cluster.nodes.map((node) => cluster.term(node)), cluster.nodes.map(() => cluster.term(next)));
+    world.expect(
+      'all nodes are in its term',
+      cluster.nodes.map((node) => cluster.term(node)),
+      cluster.nodes.map(() => cluster.term(next)),
+    );
     world.expect('node 3 has the write that it missed', cluster.value(3, 'x'), 1);
-    world.expect('all logs are equal', cluster.logs(), cluster.nodes.map(() => cluster.log(next)));
+    world.expect(
+      'all logs are equal',
+      cluster.logs(),
+      cluster.nodes.map(() => cluster.log(next)),
+    );
   },
 });

@@ -18,7 +18,8 @@ export default scenario({
   title: 'A follower asks its leader for a read index and waits until it has applied the log up to there',
   source: 'Raft dissertation §6.4',
   brokenBy: {
-    'follower-read-local': ['linearizability-online'], 'read-no-apply-wait': ['linearizability-online'],
+    'follower-read-local': ['linearizability-online'],
+    'read-no-apply-wait': ['linearizability-online'],
     'read-claims-its-index': ['linearizability'],
   },
 
@@ -33,21 +34,30 @@ export default scenario({
     cluster.letTalk(1, 2, 3);
     cluster.heartbeat(1);
     cluster.letTalk(1, 2, 3);
-    world.expect('all nodes have the first write', cluster.nodes.map((node) => cluster.value(node, 'x')), ['old', 'old', 'old']);
+    world.expect(
+      'all nodes have the first write',
+      cluster.nodes.map((node) => cluster.value(node, 'x')),
+      ['old', 'old', 'old'],
+    );
 
     world.tell('The second write is committed with node 2. Node 3 has not received it yet.');
     const write = writer.ask(1, put('x', 'new'));
     cluster.letTalk(1, 2);
     world.expect('the write succeeds', [write.outcome, cluster.value(3, 'x')], [null, 'old']);
 
-    world.tell('Another client reads from node 3. Node 3 asks node 1 for a read index, and node 1 checks with node 2 that it still leads.');
+    world.tell(
+      'Another client reads from node 3. Node 3 asks node 1 for a read index, and node 1 checks with node 2 that it still leads.',
+    );
     const asked = reader.ask(3, read('x', 'follower'));
     cluster.deliver({ from: 3, to: 1, kind: 'readIndex' });
     world.expect('node 1 has not answered node 3 yet', cluster.messages({ kind: 'readIndexReply' }), []);
     cluster.letTalk(1, 2);
     const [reply] = cluster.messages({ from: 1, to: 3, kind: 'readIndexReply' });
-    world.expect('now it answers with index 3',
-      reply?.message.type === 'readIndexReply' ? reply.message.readIndex : null, 3);
+    world.expect(
+      'now it answers with index 3',
+      reply?.message.type === 'readIndexReply' ? reply.message.readIndex : null,
+      3,
+    );
 
     world.tell('The read index arrives before the entries, so node 3 is still behind.');
     cluster.deliver({ from: 1, to: 3, kind: 'readIndexReply' });

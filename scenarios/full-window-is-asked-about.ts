@@ -23,17 +23,24 @@ export default scenario({
 
     world.tell('Node 1 leads, and both others have its no-op. At most two messages to each node may be unanswered.');
     for (let i = 1; i <= 4; i++) cluster.propose(1, put('x', i));
-    world.expect('of four writes, two are in transit to node 3',
-      cluster.messages({ from: 1, to: 3, kind: 'appendEntries' }).length, 2);
+    world.expect(
+      'of four writes, two are in transit to node 3',
+      cluster.messages({ from: 1, to: 3, kind: 'appendEntries' }).length,
+      2,
+    );
     cluster.dropAll({ to: 3 });
     cluster.letTalk(1, 2);
     world.expect('both are lost, but all four writes are committed with node 2', cluster.commitIndex(1), 5);
 
-    world.tell('Node 1 may send only heartbeats to node 3. Node 3 lacks the entry that the heartbeat names, and rejects it.');
+    world.tell(
+      'Node 1 may send only heartbeats to node 3. Node 3 lacks the entry that the heartbeat names, and rejects it.',
+    );
     cluster.heartbeat(1);
     const [heartbeat] = cluster.messages({ from: 1, to: 3, kind: 'appendEntries' });
-    world.expect('the heartbeat contains no entry',
-      heartbeat?.message.type === 'appendEntries' && heartbeat.message.entries.length === 0);
+    world.expect(
+      'the heartbeat contains no entry',
+      heartbeat?.message.type === 'appendEntries' && heartbeat.message.entries.length === 0,
+    );
     cluster.letTalk(1, 3);
     world.expect('node 3 has got all entries', cluster.log(3), [1, 1, 1, 1, 1]);
     cluster.heartbeat(1);

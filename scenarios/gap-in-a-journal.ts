@@ -38,6 +38,10 @@ export default scenario({
     cluster.letTalk(1, 2, 3);
     cluster.heartbeat(1);
     cluster.letTalk(1, 2, 3);
-    world.expect('all nodes have the last value', cluster.nodes.map((node) => cluster.value(node, 'x')), [4, 4, 4]);
+    world.expect(
+      'all nodes have the last value',
+      cluster.nodes.map((node) => cluster.value(node, 'x')),
+      [4, 4, 4],
+    );
   },
 });

@@ -24,7 +24,11 @@ export default scenario({
     cluster.run(70);
     for (const node of [1, 2]) cluster.propose(node, takeSnapshot());
     cluster.run(5);
-    world.expect('their logs are empty', [1, 2].map((node) => cluster.log(node)), [[], []]);
+    world.expect(
+      'their logs are empty',
+      [1, 2].map((node) => cluster.log(node)),
+      [[], []],
+    );
 
     world.tell('Node 3 is connected again. The leader sends it the snapshot and a heartbeat.');
     world.expect('the cluster recovers', cluster.recover({ withinMs: 5000 }));

@@ -19,7 +19,11 @@ export default scenario({
 
   play(world) {
     const cluster = world.cluster({
-      nodes: 3, network: 'held', settings: { noOp: false }, logs: { 1: [1], 2: [1], 3: [1, 2, 2] }, terms: { 1: 2, 2: 2 },
+      nodes: 3,
+      network: 'held',
+      settings: { noOp: false },
+      logs: { 1: [1], 2: [1], 3: [1, 2, 2] },
+      terms: { 1: 2, 2: 2 },
     });
     world.tell('Node 1 leads term 3. Its first heartbeat matches index 1 of node 3.');
     cluster.stand(1, [2]);

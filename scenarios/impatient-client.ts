@@ -14,13 +14,19 @@ export default scenario({
 
   play(world) {
     const cluster = world.cluster({
-      nodes: 2, latencyMs: 10, syncMs: 5, settings: { maxBatchEntries: 1, maxInFlight: 1 },
+      nodes: 2,
+      latencyMs: 10,
+      syncMs: 5,
+      settings: { maxBatchEntries: 1, maxInFlight: 1 },
       world: { workload: { timeoutUs: 20_000 } },
     });
     const leader = cluster.until('there is a leader', () => cluster.leader(), { withinMs: 1000 });
     const writes = Array.from({ length: 20 }, (_, i) => cluster.propose(leader, put('x', i)));
     cluster.run(60);
-    world.expect('twenty writes take many round trips', writes.some(({ answer }) => answer === null));
+    world.expect(
+      'twenty writes take many round trips',
+      writes.some(({ answer }) => answer === null),
+    );
     world.expect('the leader has all of them', cluster.lastIndex(leader), 21);
     world.expect('a client that waits for 20 ms at first still gets its answers', cluster.recover({ withinMs: 5000 }));
   },

@@ -24,7 +24,9 @@ export default scenario({
     cluster.stand(1, [2, 3]);
     cluster.letTalk(1, 2, 3);
     const change = cluster.propose(1, changeVoters([3, 4, 5]));
-    world.tell('The joint configuration reaches nodes 2, 4 and 5. Then node 1 crashes before it gets an acknowledgement.');
+    world.tell(
+      'The joint configuration reaches nodes 2, 4 and 5. Then node 1 crashes before it gets an acknowledgement.',
+    );
     cluster.deliverAll({ from: 1, to: 2 });
     for (const node of [4, 5]) {
       // They reject the first message because their logs are empty, and then get all entries.
@@ -35,10 +37,15 @@ export default scenario({
     cluster.crash(1);
     cluster.dropAll();
     const joint = { voters: [3, 4, 5], oldVoters: [1, 2, 3], learners: [] };
-    world.expect('nodes 2, 4 and 5 use the joint configuration', [2, 4, 5].map((node) => cluster.configuration(node)),
-      [joint, joint, joint]);
+    world.expect(
+      'nodes 2, 4 and 5 use the joint configuration',
+      [2, 4, 5].map((node) => cluster.configuration(node)),
+      [joint, joint, joint],
+    );
 
-    world.tell('Node 4 starts an election. It has the votes of 4 and 5: two of the three new voters, but none of the old ones.');
+    world.tell(
+      'Node 4 starts an election. It has the votes of 4 and 5: two of the three new voters, but none of the old ones.',
+    );
     cluster.stand(4, [5]);
     world.expect('that is not enough', cluster.role(4), 'candidate');
     world.tell('Node 1 is down, so node 4 needs both remaining old voters, 2 and 3.');
@@ -54,8 +61,11 @@ export default scenario({
     cluster.heartbeat(4);
     cluster.letTalk(2, 3, 4, 5);
     const next = { voters: [3, 4, 5], oldVoters: null, learners: [] };
-    world.expect('nodes 3, 4 and 5 use the new configuration', [3, 4, 5].map((node) => cluster.configuration(node)),
-      [next, next, next]);
+    world.expect(
+      'nodes 3, 4 and 5 use the new configuration',
+      [3, 4, 5].map((node) => cluster.configuration(node)),
+      [next, next, next],
+    );
     world.expect('the operator got no answer, because node 1 crashed', change.outcome, 'no answer');
 
     world.tell('Node 1 restarts. It is no longer a member, so it receives no messages.');

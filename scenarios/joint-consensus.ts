@@ -35,16 +35,23 @@ export default scenario({
     cluster.stand(3, [1, 2]);
     cluster.letTalk(1, 2, 3);
     const first = cluster.propose(3, changeVoters([3, 4, 5]));
-    world.expect('node 3 uses the joint configuration from now on', cluster.configuration(3),
-      { voters: [3, 4, 5], oldVoters: [1, 2, 3], learners: [] });
+    world.expect('node 3 uses the joint configuration from now on', cluster.configuration(3), {
+      voters: [3, 4, 5],
+      oldVoters: [1, 2, 3],
+      learners: [],
+    });
 
-    world.tell('The joint configuration reaches nodes 4 and 5, which makes a majority of the new voters. A client writes.');
+    world.tell(
+      'The joint configuration reaches nodes 4 and 5, which makes a majority of the new voters. A client writes.',
+    );
     const write = client.ask(3, put('x', 'new'));
     cluster.letTalk(3, 4, 5);
     world.expect('three of five nodes have it, but it is not committed', cluster.commitIndex(3), 1);
     world.expect('the client has no answer yet', write.outcome, 'no answer');
 
-    world.tell('Nodes 1 and 2 do not know of the change. Node 1 starts an election for term 2 and needs two of three votes.');
+    world.tell(
+      'Nodes 1 and 2 do not know of the change. Node 1 starts an election for term 2 and needs two of three votes.',
+    );
     cluster.dropAll({ from: 3 });
     cluster.stand(1, [2]);
     world.expect('node 1 leads term 2', cluster.leadersOf(2), [1]);
@@ -52,27 +59,49 @@ export default scenario({
     cluster.letTalk(1, 2);
     world.expect('it commits another write', other.outcome, null);
 
-    world.tell('Node 3 learns of term 2. Its change and its write are replaced, which is correct because neither was acknowledged.');
+    world.tell(
+      'Node 3 learns of term 2. Its change and its write are replaced, which is correct because neither was acknowledged.',
+    );
     cluster.heartbeat(1);
     cluster.letTalk(1, 2, 3);
-    world.expect('the logs of nodes 1, 2 and 3 are equal', [1, 2, 3].map((node) => cluster.log(node)),
-      [[1, 2, 2], [1, 2, 2], [1, 2, 2]]);
-    world.expect('the answer to both requests is that the outcome is unknown', [first.outcome, write.outcome], ['unknown', 'unknown']);
+    world.expect(
+      'the logs of nodes 1, 2 and 3 are equal',
+      [1, 2, 3].map((node) => cluster.log(node)),
+      [
+        [1, 2, 2],
+        [1, 2, 2],
+        [1, 2, 2],
+      ],
+    );
+    world.expect(
+      'the answer to both requests is that the outcome is unknown',
+      [first.outcome, write.outcome],
+      ['unknown', 'unknown'],
+    );
 
-    world.tell('The operator asks node 1 for the change. Nodes 1 and 3 have the joint entry: two old voters, but only one new voter.');
+    world.tell(
+      'The operator asks node 1 for the change. Nodes 1 and 3 have the joint entry: two old voters, but only one new voter.',
+    );
     const second = cluster.propose(1, changeVoters([3, 4, 5]));
     const jointAt = cluster.lastIndex(1);
     cluster.letTalk(1, 3);
     world.expect('it is not committed', cluster.commitIndex(1) < jointAt);
 
-    world.tell('With node 4, there are two of each. The entry is committed, and the leader immediately appends the new configuration.');
+    world.tell(
+      'With node 4, there are two of each. The entry is committed, and the leader immediately appends the new configuration.',
+    );
     cluster.letTalk(1, 4);
     world.expect('the joint configuration is committed', cluster.commitIndex(1), jointAt);
-    world.expect('the new configuration follows', cluster.configuration(1),
-      { voters: [3, 4, 5], oldVoters: null, learners: [] });
+    world.expect('the new configuration follows', cluster.configuration(1), {
+      voters: [3, 4, 5],
+      oldVoters: null,
+      learners: [],
+    });
     world.expect('the operator has no answer yet', second.outcome, 'no answer');
 
-    world.tell('From now on, two of nodes 3, 4 and 5 are enough. Node 1 is not one of them, so it steps down when the change is committed.');
+    world.tell(
+      'From now on, two of nodes 3, 4 and 5 are enough. Node 1 is not one of them, so it steps down when the change is committed.',
+    );
     cluster.letTalk(1, 3, 4);
     world.expect('the change succeeds', second.outcome, null);
     world.expect('node 1 is no longer the leader', cluster.role(1), 'follower');

@@ -30,7 +30,11 @@ export default scenario({
     world.tell('The network heals before the follower becomes a candidate.');
     cluster.heal();
     cluster.until('the follower has the whole log', () => cluster.commitIndex(away) === 21, { withinMs: 1000 });
-    world.expect('all logs are equal', cluster.logs(), cluster.nodes.map(() => cluster.log(leader)));
+    world.expect(
+      'all logs are equal',
+      cluster.logs(),
+      cluster.nodes.map(() => cluster.log(leader)),
+    );
     world.expect('it has applied the last write', cluster.value(away, 'key 20'), 20);
     world.expect(`node ${leader} still leads`, cluster.leader(), leader);
   },

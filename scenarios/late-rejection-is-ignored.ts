@@ -26,7 +26,9 @@ export default scenario({
     world.expect('a message of term 1 is in transit', late?.message.term, 1);
     if (late === undefined) return;
 
-    world.tell('Node 2 starts an election for term 2, but does not win. Node 1 starts one for term 3 and wins with the vote of node 3.');
+    world.tell(
+      'Node 2 starts an election for term 2, but does not win. Node 1 starts one for term 3 and wins with the vote of node 3.',
+    );
     cluster.timeout(2);
     cluster.deliver({ from: 2, to: 1, kind: 'requestVote' });
     cluster.dropAll({ from: [2, 1], to: [2, 1] });
@@ -48,7 +50,11 @@ export default scenario({
 
     world.tell('Now the rejection arrives.');
     cluster.deliver(refusal);
-    world.expect('node 1 does not send any entry again', cluster.messages({ from: 1, to: 3, kind: 'appendEntries' }).length, 0);
+    world.expect(
+      'node 1 does not send any entry again',
+      cluster.messages({ from: 1, to: 3, kind: 'appendEntries' }).length,
+      0,
+    );
     const write = cluster.propose(1, put('x', 1));
     cluster.letTalk(1, 3);
     world.expect('the next write succeeds', [write.outcome, cluster.log(3)], [null, [1, 3, 3]]);

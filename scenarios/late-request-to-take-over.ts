@@ -19,7 +19,9 @@ export default scenario({
     cluster.stand(1, [2]);
     cluster.letTalk(1, 2, 3);
 
-    world.tell('Node 1 leads term 1, and an operator asks it to transfer its leadership to node 2. The request is slow.');
+    world.tell(
+      'Node 1 leads term 1, and an operator asks it to transfer its leadership to node 2. The request is slow.',
+    );
     cluster.propose(1, transferLeadership(2));
     world.expect('the request is in transit', cluster.messages({ from: 1, to: 2, kind: 'timeoutNow' }).length, 1);
 

@@ -18,14 +18,18 @@ export default scenario({
   play(world) {
     const cluster = world.cluster({ nodes: 3, network: 'held' });
 
-    world.tell('Node 1 leads and commits a write with node 2. Node 3 has no entries. Node 1 takes a snapshot and discards its log.');
+    world.tell(
+      'Node 1 leads and commits a write with node 2. Node 3 has no entries. Node 1 takes a snapshot and discards its log.',
+    );
     cluster.stand(1, [2]);
     cluster.propose(1, put('x', 1));
     cluster.letTalk(1, 2);
     cluster.propose(1, takeSnapshot());
     cluster.dropAll({ to: 3 });
 
-    world.tell('Node 1 sends the snapshot to node 3, and the network duplicates the message. One arrives, and the copy is delayed.');
+    world.tell(
+      'Node 1 sends the snapshot to node 3, and the network duplicates the message. One arrives, and the copy is delayed.',
+    );
     cluster.duplicateNext(1, 3, 'installSnapshot');
     cluster.heartbeat(1);
     const [snapshot, copy] = cluster.messages({ from: 1, to: 3, kind: 'installSnapshot' });
@@ -44,13 +48,19 @@ export default scenario({
     cluster.heartbeat(1);
     cluster.deliverAll({ from: 1, to: 3, kind: 'appendEntries' });
     cluster.propose(3, takeSnapshot());
-    world.expect('node 3 is at index 4',
-      [cluster.snapshotIndex(3), cluster.commitIndex(3), cluster.value(3, 'x')], [4, 4, 3]);
+    world.expect(
+      'node 3 is at index 4',
+      [cluster.snapshotIndex(3), cluster.commitIndex(3), cluster.value(3, 'x')],
+      [4, 4, 3],
+    );
 
     world.tell('Now the copy arrives.');
     cluster.deliver(copy);
-    world.expect('the state of node 3 has not changed',
-      [cluster.snapshotIndex(3), cluster.commitIndex(3), cluster.value(3, 'x')], [4, 4, 3]);
+    world.expect(
+      'the state of node 3 has not changed',
+      [cluster.snapshotIndex(3), cluster.commitIndex(3), cluster.value(3, 'x')],
+      [4, 4, 3],
+    );
 
     world.tell('Node 3 receives the next heartbeat of node 1.');
     cluster.heartbeat(1);
@@ -63,6 +73,10 @@ export default scenario({
     cluster.stand(3, [2]);
     cluster.letTalk(2, 3);
     world.expect('node 3 leads term 2', cluster.leadersOf(2), [3]);
-    world.expect('the last write is still there', [2, 3].map((node) => cluster.value(node, 'x')), [3, 3]);
+    world.expect(
+      'the last write is still there',
+      [2, 3].map((node) => cluster.value(node, 'x')),
+      [3, 3],
+    );
   },
 });

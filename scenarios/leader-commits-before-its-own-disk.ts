@@ -11,7 +11,8 @@ import { put, scenario } from 'whitewater';
 
 export default scenario({
   name: 'leader-commits-before-its-own-disk',
-  title: 'A leader with a slow disk commits entries that are on its followers\' disks, and does not count its own disk too early',
+  title:
+    "A leader with a slow disk commits entries that are on its followers' disks, and does not count its own disk too early",
   source: 'Raft dissertation §10.2.1',
   brokenBy: { 'leader-unsynced-self': ['commit-is-justified', 'committed-on-quorum', 'leader-completeness'] },
 
@@ -25,8 +26,11 @@ export default scenario({
     cluster.slowDisk(1, 80);
     const write = client.ask(1, put('x', 1));
     cluster.until('the write succeeds', () => write.answer?.type === 'ok', { withinMs: 5 });
-    world.expect('two followers have it on disk', [cluster.commitIndex(1), cluster.log(2), cluster.log(3)],
-      [2, [1, 1], [1, 1]]);
+    world.expect(
+      'two followers have it on disk',
+      [cluster.commitIndex(1), cluster.log(2), cluster.log(3)],
+      [2, [1, 1], [1, 1]],
+    );
 
     world.tell('Node 1 crashes before the write is on its disk.');
     cluster.crash(1, { keeps: 0 });
@@ -41,17 +45,23 @@ export default scenario({
     cluster.isolate(lost);
     const second = client.ask(next, put('x', 2));
     cluster.run(20);
-    world.expect(`node ${mate} has the second write, so it is on one of three disks`, cluster.lastIndex(mate),
-      cluster.lastIndex(next));
+    world.expect(
+      `node ${mate} has the second write, so it is on one of three disks`,
+      cluster.lastIndex(mate),
+      cluster.lastIndex(next),
+    );
     world.expect('the client has no answer yet', second.outcome, 'no answer');
 
-    world.tell(`Node ${next} crashes and loses the write. Then node ${mate} is isolated, and node ${lost} is connected again. Nodes ${next} and ${lost} do not have the write.`);
+    world.tell(
+      `Node ${next} crashes and loses the write. Then node ${mate} is isolated, and node ${lost} is connected again. Nodes ${next} and ${lost} do not have the write.`,
+    );
     cluster.crash(next, { keeps: 0 });
     cluster.restart(next);
     cluster.heal();
     cluster.isolate(mate);
-    const last = cluster.until('one of them leads', () => cluster.leaders().find((node) => node !== mate),
-      { withinMs: 3000 });
+    const last = cluster.until('one of them leads', () => cluster.leaders().find((node) => node !== mate), {
+      withinMs: 3000,
+    });
     world.expect('the write is lost, but it was never acknowledged', cluster.value(last, 'x'), 1);
   },
 });

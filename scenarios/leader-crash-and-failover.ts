@@ -24,11 +24,16 @@ export default scenario({
     const cluster = world.cluster({ nodes: 5 });
     const first = cluster.until('there is a leader', () => cluster.leader(), { withinMs: 1000 });
 
-    cluster.until('all nodes have committed its first entry', () => cluster.nodes.every((node) => cluster.commitIndex(node) === 1),
-      { withinMs: 1000 });
+    cluster.until(
+      'all nodes have committed its first entry',
+      () => cluster.nodes.every((node) => cluster.commitIndex(node) === 1),
+      { withinMs: 1000 },
+    );
     const behind = cluster.nodes.find((node) => node !== first) ?? first;
 
-    world.tell(`Node ${first} leads. A client writes while node ${behind} is isolated, and the leader acknowledges the write.`);
+    world.tell(
+      `Node ${first} leads. A client writes while node ${behind} is isolated, and the leader acknowledges the write.`,
+    );
     cluster.isolate(behind);
     const write = cluster.propose(first, put('x', 1));
     cluster.until('the write is answered', () => write.answer?.type === 'ok', { withinMs: 1000 });
@@ -44,16 +49,25 @@ export default scenario({
     world.tell(`Node ${second} leads now. A client reads the value and writes again.`);
     const read = cluster.propose(second, get('x'));
     cluster.until('the read is answered', () => read.answer, { withinMs: 1000 });
-    world.expect('the read returns the written value', read.answer?.type === 'ok' ? read.answer.result.value : read.answer, 1);
+    world.expect(
+      'the read returns the written value',
+      read.answer?.type === 'ok' ? read.answer.result.value : read.answer,
+      1,
+    );
     const more = cluster.propose(second, put('x', 2));
     cluster.until('the second write is answered', () => more.answer?.type === 'ok', { withinMs: 1000 });
 
     world.tell(`Node ${first} restarts and becomes a follower.`);
     cluster.restart(first);
-    cluster.until('all nodes have caught up', () => cluster.nodes.every((node) => cluster.value(node, 'x') === 2),
-      { withinMs: 1000 });
+    cluster.until('all nodes have caught up', () => cluster.nodes.every((node) => cluster.value(node, 'x') === 2), {
+      withinMs: 1000,
+    });
     world.expect(`node ${first} is a follower`, cluster.role(first), 'follower');
     world.expect('there is one leader', cluster.leaders(), [second]);
-    world.expect('all logs are equal', cluster.logs(), cluster.nodes.map(() => cluster.log(second)));
+    world.expect(
+      'all logs are equal',
+      cluster.logs(),
+      cluster.nodes.map(() => cluster.log(second)),
+    );
   },
 });

@@ -18,8 +18,12 @@ export default scenario({
   title: 'A leader can transfer its leadership quickly, and keeps it if the target is down',
   source: 'Raft dissertation §3.10',
   brokenBy: {
-    'transfer-no-abort': [], 'transfer-no-catchup': ['leadership-transfer'], 'transfer-ignored': [], 'transfer-refused': [],
-    'transfer-unmarked': [], 'write-unanswered': [],
+    'transfer-no-abort': [],
+    'transfer-no-catchup': ['leadership-transfer'],
+    'transfer-ignored': [],
+    'transfer-refused': [],
+    'transfer-unmarked': [],
+    'write-unanswered': [],
   },
 
   play(world) {
@@ -29,8 +33,7 @@ export default scenario({
     world.tell('Node 3 is isolated for a moment and misses ten writes.');
     cluster.isolate(3);
     const writes = Array.from({ length: 10 }, (_, i) => cluster.propose(1, put('x', i + 1)));
-    cluster.until('the writes succeed', () => writes.every(({ answer }) => answer?.type === 'ok'),
-      { withinMs: 100 });
+    cluster.until('the writes succeed', () => writes.every(({ answer }) => answer?.type === 'ok'), { withinMs: 100 });
     cluster.heal();
 
     world.tell('Node 1 is asked to transfer its leadership to node 3, which needs the whole log first.');
@@ -47,11 +50,13 @@ export default scenario({
     cluster.crash(2);
     const vain = cluster.propose(3, transferLeadership(2));
     cluster.run(250);
-    world.expect('node 3 waits and refuses writes', [vain.outcome, cluster.propose(3, put('x', 'later')).outcome],
-      ['no answer', 'refused: transfer-in-progress']);
+    world.expect(
+      'node 3 waits and refuses writes',
+      [vain.outcome, cluster.propose(3, put('x', 'later')).outcome],
+      ['no answer', 'refused: transfer-in-progress'],
+    );
     cluster.run(60);
-    world.expect('it gives up after an election timeout of 300 ms', vain.outcome,
-      'refused: transfer-timed-out');
+    world.expect('it gives up after an election timeout of 300 ms', vain.outcome, 'refused: transfer-timed-out');
     world.expect('it is still the leader', cluster.leaders(), [3]);
     const write = cluster.propose(3, put('x', 'done'));
     cluster.run(50);

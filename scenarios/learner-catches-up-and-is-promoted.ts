@@ -21,7 +21,10 @@ export default scenario({
 
   play(world) {
     const cluster = world.cluster({
-      nodes: 5, voters: [1, 2, 3], network: 'held', settings: { maxBatchEntries: 4, maxInFlight: 1 },
+      nodes: 5,
+      voters: [1, 2, 3],
+      network: 'held',
+      settings: { maxBatchEntries: 4, maxInFlight: 1 },
     });
 
     world.tell('Node 1 leads the voters 1, 2 and 3, and has committed twelve writes.');
@@ -36,16 +39,25 @@ export default scenario({
       cluster.letTalk(1, 2, 3);
       return change.outcome;
     });
-    world.expect('both are learners', [joined, cluster.configuration(1)],
-      [[null, null], { voters: [1, 2, 3], oldVoters: null, learners: [4, 5] }]);
+    world.expect(
+      'both are learners',
+      [joined, cluster.configuration(1)],
+      [[null, null], { voters: [1, 2, 3], oldVoters: null, learners: [4, 5] }],
+    );
     const early = cluster.propose(1, promoteLearner(4));
     world.expect('it is too early to promote node 4', early.outcome, 'refused: not-caught-up');
 
     world.tell('They receive the log, four entries at a time.');
     cluster.letTalk(1, 4, 5);
-    world.expect('they have the whole log', [4, 5].map((node) => cluster.lastIndex(node)), [15, 15]);
+    world.expect(
+      'they have the whole log',
+      [4, 5].map((node) => cluster.lastIndex(node)),
+      [15, 15],
+    );
 
-    world.tell('A client writes. Node 1 and both learners have the entry. These are three of five nodes, but only one of three voters.');
+    world.tell(
+      'A client writes. Node 1 and both learners have the entry. These are three of five nodes, but only one of three voters.',
+    );
     const write = cluster.propose(1, put('x', 'new'));
     cluster.letTalk(1, 4, 5);
     world.expect('it is not committed', [cluster.commitIndex(1), write.outcome], [15, 'no answer']);
@@ -55,11 +67,12 @@ export default scenario({
     world.tell('Node 4 is promoted. Nodes 2 and 3 receive this entry, but node 4 does not.');
     const promoted = cluster.propose(1, promoteLearner(4));
     cluster.letTalk(1, 2, 3);
-    world.expect('the change succeeds', [promoted.outcome, cluster.configuration(2).voters],
-      [null, [1, 2, 3, 4]]);
+    world.expect('the change succeeds', [promoted.outcome, cluster.configuration(2).voters], [null, [1, 2, 3, 4]]);
     world.expect('node 4 still believes that it is a learner', cluster.configuration(4).learners, [4, 5]);
 
-    world.tell('Node 1 crashes. Node 2 needs three of four votes, so it needs node 4. Node 4 votes although it does not know that it is a voter.');
+    world.tell(
+      'Node 1 crashes. Node 2 needs three of four votes, so it needs node 4. Node 4 votes although it does not know that it is a voter.',
+    );
     cluster.crash(1);
     cluster.dropAll({ from: 1 });
     cluster.stand(2, [3, 4]);

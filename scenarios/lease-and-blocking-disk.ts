@@ -10,8 +10,12 @@
 import { put, read, scenario } from 'whitewater';
 
 const settings = {
-  checkQuorum: true, leaseReads: true, maxClockDriftPpm: 0,
-  electionTimeoutMinUs: 150_000, electionTimeoutMaxUs: 168_000, heartbeatUs: 20_000,
+  checkQuorum: true,
+  leaseReads: true,
+  maxClockDriftPpm: 0,
+  electionTimeoutMinUs: 150_000,
+  electionTimeoutMaxUs: 168_000,
+  heartbeatUs: 20_000,
 } as const;
 
 export default scenario({
@@ -33,8 +37,9 @@ export default scenario({
     cluster.fault({ type: 'blockingDisk', node: 1, blockUs: 100_000, forUs: 250_000 });
     for (const value of [1, 2, 3]) cluster.propose(1, put('y', value));
 
-    const next = cluster.until('there is another leader', () => cluster.leaders().find((node) => node !== 1),
-      { withinMs: 250 });
+    const next = cluster.until('there is another leader', () => cluster.leaders().find((node) => node !== 1), {
+      withinMs: 250,
+    });
     const write = writer.ask(next, put('x', 'new'));
     cluster.until('the new leader commits a write', () => write.answer?.type === 'ok', { withinMs: 50 });
 

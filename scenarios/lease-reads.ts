@@ -20,8 +20,11 @@
 import { put, read, scenario } from 'whitewater';
 
 const settings = {
-  checkQuorum: true, leaseReads: true, maxClockDriftPpm: 100_000,
-  electionTimeoutMinUs: 150_000, electionTimeoutMaxUs: 168_000,
+  checkQuorum: true,
+  leaseReads: true,
+  maxClockDriftPpm: 100_000,
+  electionTimeoutMinUs: 150_000,
+  electionTimeoutMaxUs: 168_000,
 } as const;
 
 export default scenario({
@@ -37,7 +40,9 @@ export default scenario({
 
     cluster.until('node 1 leads', () => cluster.role(1) === 'leader', { withinMs: 1000 });
 
-    world.tell('From now on, its clock is 10 % slow, and the others are 10 % fast. This is the largest difference allowed.');
+    world.tell(
+      'From now on, its clock is 10 % slow, and the others are 10 % fast. This is the largest difference allowed.',
+    );
     cluster.drift(1, -100_000);
     for (const node of [2, 3]) cluster.drift(node, 100_000);
     writer.ask(1, put('x', 'old'));
@@ -53,15 +58,23 @@ export default scenario({
     cluster.isolate(1);
     cluster.run(100);
     const still = reader.ask(1, read('x', 'lease'));
-    world.expect('after 100 ms its lease is still valid, and there is no other leader',
-      [still.outcome, cluster.leaders()], ['old', [1]]);
+    world.expect(
+      'after 100 ms its lease is still valid, and there is no other leader',
+      [still.outcome, cluster.leaders()],
+      ['old', [1]],
+    );
 
-    world.tell('The others wait for at least 150 ms by their fast clocks, which is really 136 ms. Then they elect a leader.');
-    const next = cluster.until('there is another leader', () => cluster.leaders().find((node) => node !== 1),
-      { withinMs: 100 });
+    world.tell(
+      'The others wait for at least 150 ms by their fast clocks, which is really 136 ms. Then they elect a leader.',
+    );
+    const next = cluster.until('there is another leader', () => cluster.leaders().find((node) => node !== 1), {
+      withinMs: 100,
+    });
     const write = writer.ask(next, put('x', 'new'));
     cluster.until('the new leader commits a write', () => write.answer?.type === 'ok', { withinMs: 20 });
-    world.tell(`This is ${Math.round(cluster.nowMs - begunMs)} ms after the round started. By the clock of node 1, it is 10 % less.`);
+    world.tell(
+      `This is ${Math.round(cluster.nowMs - begunMs)} ms after the round started. By the clock of node 1, it is 10 % less.`,
+    );
     const late = reader.ask(1, read('x', 'lease'));
     world.expect('node 1 still believes that it is the leader', cluster.role(1), 'leader');
     world.expect('but it does not answer, because its lease has expired', late.outcome, 'no answer');

@@ -25,12 +25,17 @@ export default scenario({
     const first = writer.ask(1, put('x', 'old'));
     cluster.until('a write succeeds', () => first.answer?.type === 'ok', { withinMs: 100 });
 
-    world.tell('The link between nodes 1 and 3 breaks. Node 3 does not hear from the leader and starts one election after another.');
+    world.tell(
+      'The link between nodes 1 and 3 breaks. Node 3 does not hear from the leader and starts one election after another.',
+    );
     cluster.connect([1, 2], [2, 3]);
     cluster.until('node 3 starts an election', () => cluster.role(3) === 'candidate', { withinMs: 400 });
     cluster.run(5);
-    world.expect('node 2 hears from node 1, so it ignores the new term',
-      [cluster.votedFor(2), cluster.term(2)], [1, 1]);
+    world.expect(
+      'node 2 hears from node 1, so it ignores the new term',
+      [cluster.votedFor(2), cluster.term(2)],
+      [1, 1],
+    );
     const attempt = writer.ask(3, put('x', 'new'));
     cluster.run(5);
     world.expect('node 3 cannot accept a write', attempt.outcome, 'redirected');
@@ -39,10 +44,11 @@ export default scenario({
     const late = reader.ask(1, read('x', 'lease'));
     world.expect('the read returns the last written value', late.outcome, 'old');
     cluster.run(2000);
-    world.expect('after two seconds node 1 still leads the same term',
-      [cluster.leaders(), cluster.term(1)], [[1], 1]);
+    world.expect('after two seconds node 1 still leads the same term', [cluster.leaders(), cluster.term(1)], [[1], 1]);
 
-    world.tell('The link works again. Node 3 has a higher term now. Its replies tell the leader, and there is one more election.');
+    world.tell(
+      'The link works again. Node 3 has a higher term now. Its replies tell the leader, and there is one more election.',
+    );
     cluster.heal();
     const ofLaterTerm = (): number | undefined => cluster.leaders().find((node) => cluster.term(node) > 1);
     const next = cluster.until('there is a leader of a higher term', ofLaterTerm, { withinMs: 3000 });

@@ -22,11 +22,16 @@ export default scenario({
     cluster.until('node 2 is a learner', () => learner.answer?.type === 'ok', { withinMs: 1000 });
     cluster.run(100);
 
-    world.tell('Node 2 receives the change, but its answers are lost. Then it hears nothing more, and stands for election.');
+    world.tell(
+      'Node 2 receives the change, but its answers are lost. Then it hears nothing more, and stands for election.',
+    );
     cluster.cut(2, 1, { forMs: 2000 });
     cluster.propose(1, changeVoters([1, 2]));
     cluster.run(1990);
-    world.expect('the change is not committed', cluster.configuration(2).voters.length === 2 && cluster.commitIndex(1) < cluster.lastIndex(1));
+    world.expect(
+      'the change is not committed',
+      cluster.configuration(2).voters.length === 2 && cluster.commitIndex(1) < cluster.lastIndex(1),
+    );
     cluster.cut(1, 2, { forMs: 2000 });
     cluster.until('node 1 is a follower', () => cluster.role(1) === 'follower', { withinMs: 2000 });
     world.expect('both elect a leader and answer again', cluster.recover({ withinMs: 3000 }));

@@ -21,10 +21,16 @@ export default scenario({
 
   play(world) {
     const cluster = world.cluster({
-      nodes: 5, network: 'held', log: [1], logs: { 1: [1, 2, 2, 2] }, terms: { 2: 2, 3: 2, 4: 2, 5: 2 },
+      nodes: 5,
+      network: 'held',
+      log: [1],
+      logs: { 1: [1, 2, 2, 2] },
+      terms: { 2: 2, 3: 2, 4: 2, 5: 2 },
       settings: { noOp: false },
     });
-    world.tell('Node 1 led term 2 and has three entries that no other node has. Node 2 wins term 3 and commits an entry.');
+    world.tell(
+      'Node 1 led term 2 and has three entries that no other node has. Node 2 wins term 3 and commits an entry.',
+    );
     cluster.stand(2, [3, 4]);
     cluster.propose(2, put('x', 3));
     cluster.letTalk(2, 3, 4);
@@ -36,8 +42,11 @@ export default scenario({
     cluster.dropAll({ from: 2 });
     cluster.stand(1, [3, 4, 5]);
     cluster.stand(1, [3, 4, 5]);
-    world.expect('nodes 3 and 4 refuse their votes because their logs end in a later term; node 5 votes for node 1',
-      [3, 4, 5].map((node) => cluster.votedFor(node)), [null, null, 1]);
+    world.expect(
+      'nodes 3 and 4 refuse their votes because their logs end in a later term; node 5 votes for node 1',
+      [3, 4, 5].map((node) => cluster.votedFor(node)),
+      [null, null, 1],
+    );
     world.expect('two of five votes are not enough', cluster.role(1), 'candidate');
 
     world.tell('Node 3 starts an election and gets the votes of 4 and 5. It makes all logs equal to its own.');
@@ -45,7 +54,15 @@ export default scenario({
     world.expect('node 3 leads term 5', cluster.leadersOf(5), [3]);
     cluster.propose(3, put('x', 5));
     cluster.letTalk(1, 3, 4, 5);
-    world.expect('the committed entry is still there, and the long log is gone', [1, 3, 4, 5].map((node) => cluster.log(node)),
-      [[1, 3, 5], [1, 3, 5], [1, 3, 5], [1, 3, 5]]);
+    world.expect(
+      'the committed entry is still there, and the long log is gone',
+      [1, 3, 4, 5].map((node) => cluster.log(node)),
+      [
+        [1, 3, 5],
+        [1, 3, 5],
+        [1, 3, 5],
+        [1, 3, 5],
+      ],
+    );
   },
 });

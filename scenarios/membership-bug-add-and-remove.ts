@@ -25,7 +25,11 @@ export default scenario({
   source: 'Raft dissertation §4.1, and its erratum of 2015',
   brokenBy: {
     'single-no-term-commit': [
-      'configuration', 'leader-completeness', 'state-machine-safety', 'committed-is-for-ever', 'committed-on-quorum',
+      'configuration',
+      'leader-completeness',
+      'state-machine-safety',
+      'committed-is-for-ever',
+      'committed-on-quorum',
     ],
   },
 
@@ -38,19 +42,32 @@ export default scenario({
     cluster.letTalk(1, 2, 3, 4);
     cluster.heartbeat(1);
     cluster.letTalk(1, 2, 3, 4);
-    world.expect('index 1 is committed on all four', [1, 2, 3, 4].map((node) => cluster.commitIndex(node)),
-      [1, 1, 1, 1]);
+    world.expect(
+      'index 1 is committed on all four',
+      [1, 2, 3, 4].map((node) => cluster.commitIndex(node)),
+      [1, 1, 1, 1],
+    );
 
-    world.tell('S1 adds node 5. This is allowed, because it has committed an entry of its term. The new configuration D reaches only node 5.');
+    world.tell(
+      'S1 adds node 5. This is allowed, because it has committed an entry of its term. The new configuration D reaches only node 5.',
+    );
     cluster.propose(1, addVoter(5));
     cluster.letTalk(1, 5);
     cluster.crash(1);
     cluster.dropAll({ from: 1 });
-    world.expect('S1 and node 5 use D', [1, 5].map((node) => cluster.configuration(node).voters),
-      [[1, 2, 3, 4, 5], [1, 2, 3, 4, 5]]);
+    world.expect(
+      'S1 and node 5 use D',
+      [1, 5].map((node) => cluster.configuration(node).voters),
+      [
+        [1, 2, 3, 4, 5],
+        [1, 2, 3, 4, 5],
+      ],
+    );
     world.expect('the others do not know of D', cluster.configuration(4).voters, [1, 2, 3, 4]);
 
-    world.tell('S1 is down. S2 wins term 2 with nodes 3 and 4. Before its first entry has reached another node, it is asked to remove node 1.');
+    world.tell(
+      'S1 is down. S2 wins term 2 with nodes 3 and 4. Before its first entry has reached another node, it is asked to remove node 1.',
+    );
     cluster.stand(2, [3, 4]);
     world.expect('S2 leads term 2', cluster.leadersOf(2), [2]);
     const change = cluster.propose(2, removeNode(1));
@@ -61,22 +78,33 @@ export default scenario({
     cluster.letTalk(2, 3);
     world.expect('the client has no answer yet', write.outcome, 'no answer');
 
-    world.tell('S2 is isolated, and S1 restarts. In term 2, node 4 has voted for S2. In term 3, nodes 4 and 5 vote for S1.');
+    world.tell(
+      'S2 is isolated, and S1 restarts. In term 2, node 4 has voted for S2. In term 3, nodes 4 and 5 vote for S1.',
+    );
     cluster.dropAll({ from: 2 });
     cluster.restart(1);
     cluster.stand(1, [4, 5]);
     cluster.stand(1, [4, 5]);
     world.expect('S1 leads term 3 with a majority of D', cluster.leadersOf(3), [1]);
 
-    world.tell('S1 makes all logs equal to its own. It overwrites the entries of S2, which is correct because they were never acknowledged.');
+    world.tell(
+      'S1 makes all logs equal to its own. It overwrites the entries of S2, which is correct because they were never acknowledged.',
+    );
     client.ask(1, put('y', 1));
     cluster.heartbeat(1);
     cluster.letTalk(1, 2, 3, 4, 5);
     world.expect('the client of S2 is told that the outcome is unknown', write.outcome, 'unknown');
     cluster.heartbeat(1);
     cluster.letTalk(1, 2, 3, 4, 5);
-    world.expect('all logs are equal', cluster.logs(), cluster.nodes.map(() => [1, 1, 3, 3]));
-    world.expect('node 5 is a member of the cluster', cluster.nodes.map((node) => cluster.configuration(node).voters),
-      cluster.nodes.map(() => [1, 2, 3, 4, 5]));
+    world.expect(
+      'all logs are equal',
+      cluster.logs(),
+      cluster.nodes.map(() => [1, 1, 3, 3]),
+    );
+    world.expect(
+      'node 5 is a member of the cluster',
+      cluster.nodes.map((node) => cluster.configuration(node).voters),
+      cluster.nodes.map(() => [1, 2, 3, 4, 5]),
+    );
   },
 });

@@ -21,7 +21,11 @@ export default scenario({
   source: 'Raft dissertation §4.1, and its erratum of 2015',
   brokenBy: {
     'single-no-term-commit': [
-      'configuration', 'leader-completeness', 'state-machine-safety', 'committed-is-for-ever', 'committed-on-quorum',
+      'configuration',
+      'leader-completeness',
+      'state-machine-safety',
+      'committed-is-for-ever',
+      'committed-on-quorum',
     ],
   },
 
@@ -37,10 +41,15 @@ export default scenario({
     cluster.letTalk(1, 5);
     cluster.crash(1);
     cluster.dropAll({ from: 1 });
-    world.expect('D is on S1 and on node 5', cluster.nodes.map((node) => cluster.lastIndex(node)),
-      [2, 1, 1, 1, 2, 0]);
+    world.expect(
+      'D is on S1 and on node 5',
+      cluster.nodes.map((node) => cluster.lastIndex(node)),
+      [2, 1, 1, 1, 2, 0],
+    );
 
-    world.tell('S2 wins term 2 with nodes 3 and 4. It is asked to add node 6 before it has committed an entry of its term.');
+    world.tell(
+      'S2 wins term 2 with nodes 3 and 4. It is asked to add node 6 before it has committed an entry of its term.',
+    );
     cluster.stand(2, [3, 4]);
     world.expect('S2 leads term 2', cluster.leadersOf(2), [2]);
     const change = cluster.propose(2, addVoter(6));
@@ -49,7 +58,9 @@ export default scenario({
     cluster.letTalk(2, 3, 6);
     world.expect('a write of a client is only on S2 and node 3, which is not enough', write.outcome, 'no answer');
 
-    world.tell('S2 is isolated, and S1 restarts. In its second election it gets the votes of 4 and 5. With its own vote, it has three of five.');
+    world.tell(
+      'S2 is isolated, and S1 restarts. In its second election it gets the votes of 4 and 5. With its own vote, it has three of five.',
+    );
     cluster.dropAll({ from: 2 });
     cluster.restart(1);
     cluster.stand(1, [4, 5]);
@@ -68,7 +79,11 @@ export default scenario({
     world.expect('the addition succeeds', later.outcome, null);
     cluster.heartbeat(1);
     cluster.letTalk(...cluster.nodes);
-    world.expect('all logs are equal', cluster.logs(), cluster.nodes.map(() => [1, 1, 3, 3, 3]));
+    world.expect(
+      'all logs are equal',
+      cluster.logs(),
+      cluster.nodes.map(() => [1, 1, 3, 3, 3]),
+    );
     world.expect('all six nodes are members of the cluster', cluster.configuration(6).voters, [1, 2, 3, 4, 5, 6]);
   },
 });

@@ -21,7 +21,11 @@ export default scenario({
   source: 'Raft dissertation §4.1, and its erratum of 2015',
   brokenBy: {
     'single-no-term-commit': [
-      'configuration', 'leader-completeness', 'state-machine-safety', 'committed-is-for-ever', 'committed-on-quorum',
+      'configuration',
+      'leader-completeness',
+      'state-machine-safety',
+      'committed-is-for-ever',
+      'committed-on-quorum',
     ],
   },
 
@@ -38,7 +42,9 @@ export default scenario({
     cluster.dropAll({ from: 1 });
     world.expect('D is on the disk of S1', cluster.configuration(1).voters, [1, 3, 4]);
 
-    world.tell('S2 does not know of its removal and wins term 2 with nodes 3 and 4. It is immediately asked to remove node 1.');
+    world.tell(
+      'S2 does not know of its removal and wins term 2 with nodes 3 and 4. It is immediately asked to remove node 1.',
+    );
     cluster.stand(2, [3, 4]);
     world.expect('S2 leads term 2', cluster.leadersOf(2), [2]);
     const change = cluster.propose(2, removeNode(1));
@@ -47,7 +53,9 @@ export default scenario({
     cluster.letTalk(2, 3);
     world.expect('a write of a client is on two of four nodes, which is not enough', write.outcome, 'no answer');
 
-    world.tell('S2 is isolated, and S1 restarts. In its second election it gets the vote of node 4. With its own vote, it has two of three.');
+    world.tell(
+      'S2 is isolated, and S1 restarts. In its second election it gets the vote of node 4. With its own vote, it has two of three.',
+    );
     cluster.dropAll({ from: 2 });
     cluster.restart(1);
     cluster.stand(1, [4]);
@@ -61,8 +69,15 @@ export default scenario({
     cluster.heartbeat(1);
     cluster.letTalk(1, 3, 4);
     world.expect('a write in term 3 succeeds', next.outcome, null);
-    world.expect('the logs of nodes 1, 3 and 4 are equal', [1, 3, 4].map((node) => cluster.log(node)),
-      [[1, 1, 3, 3], [1, 1, 3, 3], [1, 1, 3, 3]]);
+    world.expect(
+      'the logs of nodes 1, 3 and 4 are equal',
+      [1, 3, 4].map((node) => cluster.log(node)),
+      [
+        [1, 1, 3, 3],
+        [1, 1, 3, 3],
+        [1, 1, 3, 3],
+      ],
+    );
     world.expect('the write on S2 was never acknowledged', write.outcome, 'no answer');
   },
 });

@@ -21,7 +21,9 @@ export default scenario({
     const reader = cluster.client();
     cluster.until('node 1 leads', () => cluster.leader() === 1, { withinMs: 1000 });
 
-    world.tell('A client writes, and another one reads. Node 1 asks the others whether it still leads, which takes a round trip of 2 ms.');
+    world.tell(
+      'A client writes, and another one reads. Node 1 asks the others whether it still leads, which takes a round trip of 2 ms.',
+    );
     writer.ask(1, put('x', 'old'));
     cluster.run(10);
     const early = reader.ask(1, read('x', 'readIndex'));
@@ -30,10 +32,13 @@ export default scenario({
     world.expect('it returns the written value', early.outcome, 'old');
     world.expect('the read did not add an entry to the log', cluster.lastIndex(1), 2);
 
-    world.tell('A network partition separates nodes 1 and 2 from the other three. These elect a leader, which commits another write.');
+    world.tell(
+      'A network partition separates nodes 1 and 2 from the other three. These elect a leader, which commits another write.',
+    );
     cluster.partition([1, 2], [3, 4, 5]);
-    const next = cluster.until('the majority has a leader', () => cluster.leaders().find((node) => node > 2),
-      { withinMs: 1000 });
+    const next = cluster.until('the majority has a leader', () => cluster.leaders().find((node) => node > 2), {
+      withinMs: 1000,
+    });
     const write = writer.ask(next, put('x', 'new'));
     cluster.until('the write succeeds', () => write.answer?.type === 'ok', { withinMs: 100 });
 

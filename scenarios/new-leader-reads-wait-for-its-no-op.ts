@@ -35,16 +35,24 @@ export default scenario({
     cluster.crash(1);
     cluster.dropAll();
     world.expect('the write succeeds', write.outcome, null);
-    world.expect('nodes 2 and 3 have it', cluster.logs(), [[1, 1], [1, 1], [1, 1]]);
+    world.expect('nodes 2 and 3 have it', cluster.logs(), [
+      [1, 1],
+      [1, 1],
+      [1, 1],
+    ]);
     world.expect('they do not know that it is committed', [cluster.commitIndex(2), cluster.commitIndex(3)], [1, 1]);
 
     world.tell('Node 2 becomes leader. A client reads x before the no-op of node 2 has reached node 3.');
     cluster.stand(2, [3]);
     const early = reader.ask(2, read('x', 'readIndex'));
 
-    world.tell('The read starts a round of heartbeats, which arrives before the no-op. Node 3 confirms that node 2 leads.');
+    world.tell(
+      'The read starts a round of heartbeats, which arrives before the no-op. Node 3 confirms that node 2 leads.',
+    );
     cluster.deliver({
-      from: 2, to: 3, where: (message) => message.type === 'appendEntries' && message.entries.length === 0,
+      from: 2,
+      to: 3,
+      where: (message) => message.type === 'appendEntries' && message.entries.length === 0,
     });
     cluster.deliver({ from: 3, to: 2, kind: 'appendEntriesReply' });
     world.expect('node 2 knows that it leads, but not that the write is committed', cluster.commitIndex(2), 1);

@@ -9,8 +9,11 @@
 import { put, read, scenario, transferLeadership } from 'whitewater';
 
 const settings = {
-  checkQuorum: true, leaseReads: true, maxClockDriftPpm: 100_000,
-  electionTimeoutMinUs: 150_000, electionTimeoutMaxUs: 168_000,
+  checkQuorum: true,
+  leaseReads: true,
+  maxClockDriftPpm: 100_000,
+  electionTimeoutMinUs: 150_000,
+  electionTimeoutMaxUs: 168_000,
 } as const;
 
 export default scenario({

@@ -22,16 +22,24 @@ export default scenario({
   play(world) {
     const cluster = world.cluster({ nodes: 5 });
     const old = cluster.until('there is a leader', () => cluster.leader(), { withinMs: 1000 });
-    cluster.until('all nodes have committed its first entry', () => cluster.nodes.every((node) => cluster.commitIndex(node) === 1),
-      { withinMs: 1000 });
+    cluster.until(
+      'all nodes have committed its first entry',
+      () => cluster.nodes.every((node) => cluster.commitIndex(node) === 1),
+      { withinMs: 1000 },
+    );
 
     const mate = cluster.nodes.find((node) => node !== old) ?? old;
     const majority = cluster.nodes.filter((node) => node !== old && node !== mate);
-    world.tell(`Node ${old} leads. A network partition separates it and node ${mate} from nodes ${majority.join(', ')}.`);
+    world.tell(
+      `Node ${old} leads. A network partition separates it and node ${mate} from nodes ${majority.join(', ')}.`,
+    );
     cluster.partition([old, mate], majority);
     const lost = cluster.propose(old, put('x', 'old'));
-    const young = cluster.until('the majority elects a leader',
-      () => majority.find((node) => cluster.role(node) === 'leader'), { withinMs: 2000 });
+    const young = cluster.until(
+      'the majority elects a leader',
+      () => majority.find((node) => cluster.role(node) === 'leader'),
+      { withinMs: 2000 },
+    );
     world.expect('the old leader still believes that it leads', cluster.role(old), 'leader');
     world.expect('the two leaders have different terms', cluster.term(young) > cluster.term(old));
     world.expect('the old leader has committed nothing more', cluster.commitIndex(old), 1);
@@ -45,9 +53,16 @@ export default scenario({
     cluster.heal();
     cluster.until('the old leader steps down', () => cluster.role(old) === 'follower', { withinMs: 1000 });
     world.expect('its client is told that the outcome is unknown', lost.answer?.type, 'unknown');
-    cluster.until('all nodes have applied the same write', () => cluster.nodes.every((node) => cluster.value(node, 'x') === 'new'),
-      { withinMs: 1000 });
-    world.expect('all logs are equal', cluster.logs(), cluster.nodes.map(() => cluster.log(young)));
+    cluster.until(
+      'all nodes have applied the same write',
+      () => cluster.nodes.every((node) => cluster.value(node, 'x') === 'new'),
+      { withinMs: 1000 },
+    );
+    world.expect(
+      'all logs are equal',
+      cluster.logs(),
+      cluster.nodes.map(() => cluster.log(young)),
+    );
     world.expect('there is one leader', cluster.leaders().length, 1);
   },
 });

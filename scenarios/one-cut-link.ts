@@ -18,21 +18,30 @@ export default scenario({
   play(world) {
     const cluster = world.cluster({ nodes: 5, settings: { preVote: true, checkQuorum: true } });
     cluster.timeout(3);
-    cluster.until('all nodes follow node 3', () => cluster.nodes.every((node) => cluster.commitIndex(node) === 1),
-      { withinMs: 1000 });
+    cluster.until('all nodes follow node 3', () => cluster.nodes.every((node) => cluster.commitIndex(node) === 1), {
+      withinMs: 1000,
+    });
 
     world.tell('Node 3 leads term 1. From now on, nodes 3 and 4 cannot reach each other.');
     cluster.cut(3, 4);
     cluster.cut(4, 3);
     cluster.run(30_000);
     world.expect('after 30 seconds node 3 still leads', cluster.leaders(), [3]);
-    world.expect('all nodes are still in term 1', cluster.nodes.map((node) => cluster.term(node)), [1, 1, 1, 1, 1]);
+    world.expect(
+      'all nodes are still in term 1',
+      cluster.nodes.map((node) => cluster.term(node)),
+      [1, 1, 1, 1, 1],
+    );
 
     world.tell('Node 3 accepts a write, and node 4 gets it when the link works again.');
     cluster.propose(3, put('x', 1));
     cluster.run(1000);
     cluster.heal();
     cluster.run(1000);
-    world.expect('all nodes have applied it', cluster.nodes.map((node) => cluster.value(node, 'x')), [1, 1, 1, 1, 1]);
+    world.expect(
+      'all nodes have applied it',
+      cluster.nodes.map((node) => cluster.value(node, 'x')),
+      [1, 1, 1, 1, 1],
+    );
   },
 });

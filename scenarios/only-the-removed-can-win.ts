@@ -33,7 +33,9 @@ export default scenario({
     cluster.letTalk(1, 3);
     world.expect('S3 leads term 2', cluster.leadersOf(2), [3]);
 
-    world.tell('S3 is asked to replace itself by S2. The joint configuration is committed, but S3 crashes before another node gets the new one.');
+    world.tell(
+      'S3 is asked to replace itself by S2. The joint configuration is committed, but S3 crashes before another node gets the new one.',
+    );
     cluster.propose(3, changeVoters([1, 2]));
     cluster.deliverAll({ from: 3, to: 2 });
     cluster.deliverAll({ from: 2, to: 3 });
@@ -41,13 +43,26 @@ export default scenario({
     cluster.deliverAll({ from: 2, to: 3 });
     cluster.deliverAll({ from: 3, to: 1 });
     cluster.deliverAll({ from: 1, to: 3 });
-    world.expect('S3 uses the new configuration', cluster.configuration(3), { voters: [1, 2], oldVoters: null, learners: [] });
+    world.expect('S3 uses the new configuration', cluster.configuration(3), {
+      voters: [1, 2],
+      oldVoters: null,
+      learners: [],
+    });
     cluster.crash(3);
     cluster.dropAll();
     cluster.restart(3);
-    world.expect('S1 and S2 still use the joint configuration', [1, 2].map((node) => cluster.configuration(node).oldVoters), [[1, 3], [1, 3]]);
+    world.expect(
+      'S1 and S2 still use the joint configuration',
+      [1, 2].map((node) => cluster.configuration(node).oldVoters),
+      [
+        [1, 3],
+        [1, 3],
+      ],
+    );
 
-    world.tell('S1 starts an election. S2 votes for it, but S3 refuses because its log is longer. So S1 has only one of the two old voters.');
+    world.tell(
+      'S1 starts an election. S2 votes for it, but S3 refuses because its log is longer. So S1 has only one of the two old voters.',
+    );
     cluster.stand(1, [2, 3]);
     world.expect('there is no leader', cluster.leaders(), []);
 
@@ -56,8 +71,11 @@ export default scenario({
     cluster.stand(3, [1, 2]);
     world.expect('S3 leads', cluster.leaders(), [3]);
     cluster.letTalk(1, 2, 3);
-    world.expect('the change is committed, and S3 steps down', [cluster.leaders(), cluster.configuration(1).voters, cluster.configuration(2).voters],
-      [[], [1, 2], [1, 2]]);
+    world.expect(
+      'the change is committed, and S3 steps down',
+      [cluster.leaders(), cluster.configuration(1).voters, cluster.configuration(2).voters],
+      [[], [1, 2], [1, 2]],
+    );
     cluster.stand(1, [2]);
     cluster.letTalk(1, 2);
     world.expect('S1 and S2 continue without S3', cluster.leaders(), [1]);

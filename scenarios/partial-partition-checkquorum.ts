@@ -23,8 +23,11 @@ export default scenario({
       const how = checkQuorum ? 'with CheckQuorum' : 'without CheckQuorum';
       const cluster = world.cluster({ name: how, nodes: 5, settings: { preVote: true, checkQuorum } });
       cluster.timeout(4);
-      cluster.until(`${how}: all nodes follow node 4`, () => cluster.nodes.every((node) => cluster.commitIndex(node) === 1),
-        { withinMs: 1000 });
+      cluster.until(
+        `${how}: all nodes follow node 4`,
+        () => cluster.nodes.every((node) => cluster.commitIndex(node) === 1),
+        { withinMs: 1000 },
+      );
 
       world.tell(`${how}: node 4 leads term 1. Node 5 crashes, and from now on node 4 reaches only node 2.`);
       cluster.crash(5);
@@ -33,21 +36,33 @@ export default scenario({
       if (!checkQuorum) {
         cluster.run(20_000);
         world.expect('after 20 seconds node 4 still leads', cluster.leaders(), [4]);
-        world.expect('no node has started another term', cluster.nodes.map((node) => cluster.term(node)), [1, 1, 1, 1, 1]);
+        world.expect(
+          'no node has started another term',
+          cluster.nodes.map((node) => cluster.term(node)),
+          [1, 1, 1, 1, 1],
+        );
         world.expect('it cannot commit anything', [cluster.commitIndex(4), write.answer], [1, null]);
         continue;
       }
       cluster.run(15_000);
       world.expect('the client of node 4 is told that the outcome is unknown', write.answer?.type, 'unknown');
-      const next = cluster.until('another node leads', () => cluster.leaders().find((node) => node !== 4),
-        { withinMs: 1000 });
+      const next = cluster.until('another node leads', () => cluster.leaders().find((node) => node !== 4), {
+        withinMs: 1000,
+      });
       const term = cluster.term(next);
       const later = cluster.propose(next, put('x', 2));
       cluster.run(20_000);
-      world.expect(`after 20 seconds node ${next} still leads the same term`,
-        [cluster.leaders(), cluster.term(next)], [[next], term]);
+      world.expect(
+        `after 20 seconds node ${next} still leads the same term`,
+        [cluster.leaders(), cluster.term(next)],
+        [[next], term],
+      );
       world.expect('a write succeeds', later.answer?.type, 'ok');
-      world.expect('the three nodes have applied it', [1, 2, 3].map((node) => cluster.value(node, 'x')), [2, 2, 2]);
+      world.expect(
+        'the three nodes have applied it',
+        [1, 2, 3].map((node) => cluster.value(node, 'x')),
+        [2, 2, 2],
+      );
     }
   },
 });

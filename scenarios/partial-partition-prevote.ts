@@ -22,8 +22,11 @@ export default scenario({
       const how = preVote ? 'with PreVote' : 'without PreVote';
       const cluster = world.cluster({ name: how, nodes: 5, settings: { preVote } });
       cluster.timeout(3);
-      cluster.until(`${how}: all nodes follow node 3`, () => cluster.nodes.every((node) => cluster.commitIndex(node) === 1),
-        { withinMs: 1000 });
+      cluster.until(
+        `${how}: all nodes follow node 3`,
+        () => cluster.nodes.every((node) => cluster.commitIndex(node) === 1),
+        { withinMs: 1000 },
+      );
 
       world.tell(`${how}: node 3 leads term 1. From now on, node 4 reaches only node 2, and node 5 only node 3.`);
       cluster.connect([1, 2], [1, 3], [2, 3], [2, 4], [3, 5]);
@@ -36,7 +39,11 @@ export default scenario({
       if (preVote) {
         world.expect('there is no new term in the next 20 seconds', stableSeconds, 20);
         world.expect('node 3 still leads', cluster.leaders(), [3]);
-        world.expect('all nodes are still in term 1', cluster.nodes.map((node) => cluster.term(node)), [1, 1, 1, 1, 1]);
+        world.expect(
+          'all nodes are still in term 1',
+          cluster.nodes.map((node) => cluster.term(node)),
+          [1, 1, 1, 1, 1],
+        );
       } else {
         world.expect('there is a new term in each of the next 20 seconds', stableSeconds, 0);
         const terms = Array.from({ length: cluster.term(4) }, (_, i) => i + 1);

@@ -30,6 +30,9 @@ export default scenario({
 
     world.tell('A client sends its read to node 1 eight times.');
     const attempts = Array.from({ length: 8 }, () => reader.ask(1, read('x', 'readIndex'), { operation: 1 }));
-    world.expect('no attempt gets an answer', attempts.every(({ outcome }) => outcome === 'no answer'));
+    world.expect(
+      'no attempt gets an answer',
+      attempts.every(({ outcome }) => outcome === 'no answer'),
+    );
   },
 });

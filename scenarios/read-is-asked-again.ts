@@ -38,11 +38,16 @@ export default scenario({
     cluster.letTalk(2, 3);
     world.expect('the write succeeds', recent.outcome, null);
 
-    world.tell('A second client reads from node 1, which knows nothing of this. Then the first client repeats its read.');
+    world.tell(
+      'A second client reads from node 1, which knows nothing of this. Then the first client repeats its read.',
+    );
     const second = other.ask(1, read('x', 'readIndex'));
     patient.ask(1, read('x', 'readIndex'), { operation: 1 });
     cluster.deliver(late);
-    world.expect('the first read had started before the new write, so it may return the old value', first.outcome === 'old' || first.outcome === 'no answer');
+    world.expect(
+      'the first read had started before the new write, so it may return the old value',
+      first.outcome === 'old' || first.outcome === 'no answer',
+    );
     world.expect('the second read gets no answer', second.outcome, 'no answer');
   },
 });

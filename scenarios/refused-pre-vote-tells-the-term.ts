@@ -19,12 +19,19 @@ export default scenario({
 
   play(world) {
     const cluster = world.cluster({
-      nodes: 3, logs: { 1: [1, 1], 2: [1], 3: [1] }, terms: { 2: 5 }, settings: { preVote: true },
+      nodes: 3,
+      logs: { 1: [1, 1], 2: [1], 3: [1] },
+      terms: { 2: 5 },
+      settings: { preVote: true },
     });
     world.expect('the terms', [cluster.term(1), cluster.term(2)], [1, 5]);
     cluster.crash(3);
     cluster.until('node 1 asks for a pre-vote and learns of term 5', () => cluster.term(1) === 5, { withinMs: 2000 });
-    world.expect('no node has started an election', cluster.nodes.filter((node) => cluster.role(node) === 'candidate'), []);
+    world.expect(
+      'no node has started an election',
+      cluster.nodes.filter((node) => cluster.role(node) === 'candidate'),
+      [],
+    );
     cluster.until('node 1 asks again and leads term 6', () => cluster.leadersOf(6).includes(1), { withinMs: 2000 });
     cluster.run(1000);
     world.expect('node 2 has the log of node 1', cluster.log(2), [1, 1, 6]);

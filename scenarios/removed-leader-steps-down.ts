@@ -28,12 +28,13 @@ export default scenario({
     world.expect('it uses the voters 2 and 3', cluster.configuration(1).voters, [2, 3]);
     world.expect('it still leads', cluster.role(1), 'leader');
 
-    world.tell('Node 2 has the entry too. This would be two of the three old voters, but it is only one of the two new voters.');
+    world.tell(
+      'Node 2 has the entry too. This would be two of the three old voters, but it is only one of the two new voters.',
+    );
     cluster.letTalk(1, 2);
     world.expect('it is not committed', [cluster.commitIndex(1), change.outcome], [1, 'no answer']);
     const write = cluster.propose(1, put('x', 1));
-    world.expect('node 1 still accepts writes', [cluster.lastIndex(1), write.outcome],
-      [3, 'no answer']);
+    world.expect('node 1 still accepts writes', [cluster.lastIndex(1), write.outcome], [3, 'no answer']);
 
     world.tell('Node 3 has the entry too.');
     cluster.deliver({ from: 1, to: 3, kind: 'appendEntries' });
@@ -44,7 +45,11 @@ export default scenario({
 
     world.tell('Before it stepped down, it told nodes 2 and 3 that the change is committed.');
     cluster.deliverAll({ from: 1, to: [2, 3] });
-    world.expect('they know that it is committed', [2, 3].map((node) => cluster.commitIndex(node) >= 2), [true, true]);
+    world.expect(
+      'they know that it is committed',
+      [2, 3].map((node) => cluster.commitIndex(node) >= 2),
+      [true, true],
+    );
 
     world.tell('Node 2 becomes leader. The last write is on its disk, so it commits it too.');
     cluster.dropAll();
@@ -53,7 +58,9 @@ export default scenario({
     world.expect('node 2 leads term 2', cluster.leadersOf(2), [2]);
     world.expect('the write took effect after all', cluster.value(2, 'x'), 1);
 
-    world.tell('Node 1 receives no more messages. When its election timer fires, it starts no election, because it is not a voter.');
+    world.tell(
+      'Node 1 receives no more messages. When its election timer fires, it starts no election, because it is not a voter.',
+    );
     cluster.timeout(1);
     world.expect('it is a follower of term 1', [cluster.role(1), cluster.term(1)], ['follower', 1]);
   },

@@ -21,8 +21,11 @@ export default scenario({
       const how = checkQuorum ? 'with CheckQuorum' : 'without CheckQuorum';
       const cluster = world.cluster({ name: how, nodes: 4, settings: { checkQuorum } });
       cluster.timeout(4);
-      cluster.until(`${how}: all nodes follow node 4`, () => cluster.nodes.every((node) => cluster.commitIndex(node) === 1),
-        { withinMs: 1000 });
+      cluster.until(
+        `${how}: all nodes follow node 4`,
+        () => cluster.nodes.every((node) => cluster.commitIndex(node) === 1),
+        { withinMs: 1000 },
+      );
 
       world.tell(`${how}: node 4 leads and removes node 1. The other three nodes continue without it.`);
       const change = cluster.propose(4, removeNode(1));
@@ -32,7 +35,10 @@ export default scenario({
       world.expect('after 20 seconds node 1 has started many elections', cluster.term(1) > 20);
 
       if (!checkQuorum) {
-        world.expect('the others have adopted its terms', [2, 3, 4].every((node) => cluster.term(node) > 20));
+        world.expect(
+          'the others have adopted its terms',
+          [2, 3, 4].every((node) => cluster.term(node) > 20),
+        );
         const terms = Array.from({ length: cluster.term(1) }, (_, i) => i + 1);
         const led = terms.filter((term) => cluster.leadersOf(term).length > 0).length;
         world.tell(`${terms.length} terms passed, and ${led} of them had a leader.`);
@@ -46,8 +52,9 @@ export default scenario({
 
       world.tell('Now node 4 crashes. Nodes 2 and 3 elect a new leader, and the high term of node 1 does no harm.');
       cluster.crash(4);
-      const next = cluster.until('node 2 or 3 leads', () => [2, 3].find((node) => cluster.role(node) === 'leader'),
-        { withinMs: 2000 });
+      const next = cluster.until('node 2 or 3 leads', () => [2, 3].find((node) => cluster.role(node) === 'leader'), {
+        withinMs: 2000,
+      });
       cluster.run(5000);
       world.expect('it remains the leader', cluster.leaders(), [next]);
     }

@@ -35,21 +35,33 @@ export default scenario({
     world.expect('the session is open', opened.outcome, 2);
     const command = inSession(2, 1, append('x', 'a'));
 
-    world.tell('With command 1, the client appends a letter to x. The network is slow, so the client repeats the command.');
+    world.tell(
+      'With command 1, the client appends a letter to x. The network is slow, so the client repeats the command.',
+    );
     const first = client.ask(1, command);
     const second = client.ask(1, command);
     world.expect('both attempts are in the log', cluster.lastIndex(1), 4);
     cluster.letTalk(1, 2);
     world.expect('the letter is there only once', cluster.value(1, 'x'), 'a');
-    world.expect('both attempts get the same answer, with the index of the first', [first.answer, second.answer],
-      [{ type: 'ok', result: { index: 3, value: null } }, { type: 'ok', result: { index: 3, value: null } }]);
+    world.expect(
+      'both attempts get the same answer, with the index of the first',
+      [first.answer, second.answer],
+      [
+        { type: 'ok', result: { index: 3, value: null } },
+        { type: 'ok', result: { index: 3, value: null } },
+      ],
+    );
 
-    world.tell('Suppose that both answers are lost. The client repeats the command, and now the leader remembers the answer.');
+    world.tell(
+      'Suppose that both answers are lost. The client repeats the command, and now the leader remembers the answer.',
+    );
     const third = client.ask(1, command);
     world.expect('it immediately gives the same answer', third.answer, first.answer);
     world.expect('the log has no new entry', cluster.lastIndex(1), 4);
 
-    world.tell('Node 3 has received nothing so far. Node 1 takes a snapshot, discards its log, and sends the snapshot to node 3.');
+    world.tell(
+      'Node 3 has received nothing so far. Node 1 takes a snapshot, discards its log, and sends the snapshot to node 3.',
+    );
     cluster.propose(1, takeSnapshot());
     cluster.dropAll();
     cluster.heartbeat(1);

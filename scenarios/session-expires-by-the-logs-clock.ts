@@ -19,7 +19,8 @@ export default scenario({
 
   play(world) {
     const cluster = world.cluster({
-      nodes: 3, settings: { preVote: true, checkQuorum: true, sessionTimeoutUs: 1_000_000 },
+      nodes: 3,
+      settings: { preVote: true, checkQuorum: true, sessionTimeoutUs: 1_000_000 },
     });
     const client = cluster.client();
     const values = (): unknown => cluster.nodes.map((node) => cluster.value(node, 'x'));
@@ -41,7 +42,9 @@ export default scenario({
     cluster.run(10);
     world.expect('the command succeeds', second.outcome, null);
 
-    world.tell('After another 600 ms, node 3 is connected again and applies the command. By its own clock, 1.5 s have passed.');
+    world.tell(
+      'After another 600 ms, node 3 is connected again and applies the command. By its own clock, 1.5 s have passed.',
+    );
     cluster.run(600);
     cluster.heal();
     cluster.until('node 3 has applied the command', () => cluster.commitIndex(3) === 4, { withinMs: 200 });

@@ -16,7 +16,8 @@ import { put, scenario, takeSnapshot } from 'whitewater';
 
 export default scenario({
   name: 'snapshot-in-chunks',
-  title: 'A snapshot arrives although its chunks are lost, duplicated and delayed, and heartbeats continue during the transfer',
+  title:
+    'A snapshot arrives although its chunks are lost, duplicated and delayed, and heartbeats continue during the transfer',
   source: 'Raft §7, Fig. 13',
   brokenBy: { 'snap-chunk-stuck': [] },
 
@@ -31,10 +32,18 @@ export default scenario({
     cluster.run(70);
     for (const node of [1, 2]) cluster.propose(node, takeSnapshot());
     cluster.run(5);
-    world.expect('their logs are empty',
-      [1, 2].map((node) => [cluster.snapshotIndex(node), cluster.log(node)]), [[9, []], [9, []]]);
+    world.expect(
+      'their logs are empty',
+      [1, 2].map((node) => [cluster.snapshotIndex(node), cluster.log(node)]),
+      [
+        [9, []],
+        [9, []],
+      ],
+    );
 
-    world.tell('Node 3 is connected again. The first of eight chunks is lost, and a duplicate of the second one arrives late.');
+    world.tell(
+      'Node 3 is connected again. The first of eight chunks is lost, and a duplicate of the second one arrives late.',
+    );
     cluster.heal();
     cluster.loseNext(1, 3, 'installSnapshot');
     const sent = (): number => cluster.sent(1, 3, 'installSnapshot');
@@ -56,7 +65,11 @@ export default scenario({
     cluster.until('node 3 has the snapshot', () => cluster.snapshotIndex(3) === 9, { withinMs: 1500 });
     cluster.until('node 3 has the write after it', () => cluster.value(3, 'key number 9'), { withinMs: 100 });
     world.expect('the write did not wait for node 3', written.outcome, null);
-    world.expect('node 3 has the old keys', [1, 8].map((i) => cluster.value(3, `key number ${i}`)), [1, 8]);
+    world.expect(
+      'node 3 has the old keys',
+      [1, 8].map((i) => cluster.value(3, `key number ${i}`)),
+      [1, 8],
+    );
     world.expect('its log continues after the snapshot', [cluster.lastIndex(3), cluster.log(3)], [10, [1]]);
     world.expect('node 1 leads term 1, as before', [cluster.leaders(), cluster.term(1)], [[1], 1]);
   },

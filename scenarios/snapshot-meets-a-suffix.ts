@@ -31,11 +31,16 @@ export default scenario({
     one.letTalk(1, 3);
     one.heartbeat(1);
     one.letTalk(1, 3);
-    world.expect('(a) node 3 has discarded its whole log',
-      [one.snapshotIndex(3), one.log(3), one.lastIndex(3)], [4, [], 4]);
+    world.expect(
+      '(a) node 3 has discarded its whole log',
+      [one.snapshotIndex(3), one.log(3), one.lastIndex(3)],
+      [4, [], 4],
+    );
     world.expect('(a) it has the committed state', one.value(3, 'x'), 4);
 
-    world.tell('(b) Node 3 follows node 1, which has sent it five messages with an entry each. They are still in transit.');
+    world.tell(
+      '(b) Node 3 follows node 1, which has sent it five messages with an entry each. They are still in transit.',
+    );
     const other = world.cluster({ ...options, name: '(b)' });
     leadTerm3(other);
     other.letTalk(1, 3);
@@ -45,22 +50,35 @@ export default scenario({
     for (let index = 2; index <= 4; index++) other.deliver({ from: 1, to: 2, kind: 'appendEntries' });
     other.deliverAll({ from: 2, to: 1 });
     other.propose(1, takeSnapshot());
-    world.expect('(b) node 1 has a snapshot up to index 4 and two entries after it',
-      [other.snapshotIndex(1), other.log(1)], [4, [3, 3]]);
+    world.expect(
+      '(b) node 1 has a snapshot up to index 4 and two entries after it',
+      [other.snapshotIndex(1), other.log(1)],
+      [4, [3, 3]],
+    );
 
-    world.tell('A heartbeat reaches node 3 first. Node 3 rejects it because it lacks index 2, and node 1 sends the snapshot.');
+    world.tell(
+      'A heartbeat reaches node 3 first. Node 3 rejects it because it lacks index 2, and node 1 sends the snapshot.',
+    );
     other.heartbeat(1);
     other.deliver({
-      from: 1, to: 3, where: (message) => message.type === 'appendEntries' && message.entries.length === 0,
+      from: 1,
+      to: 3,
+      where: (message) => message.type === 'appendEntries' && message.entries.length === 0,
     });
     other.deliver({ from: 3, to: 1, kind: 'appendEntriesReply' });
     world.tell('Now the five messages arrive, before the snapshot. None of them contains a new commit index.');
     for (const message of late) other.deliver(message);
-    world.expect('(b) node 3 has all six entries, but does not know that any is committed', [other.log(3), other.commitIndex(3)],
-      [[1, 3, 3, 3, 3, 3], 0]);
+    world.expect(
+      '(b) node 3 has all six entries, but does not know that any is committed',
+      [other.log(3), other.commitIndex(3)],
+      [[1, 3, 3, 3, 3, 3], 0],
+    );
     other.deliver({ from: 1, to: 3, kind: 'installSnapshot' });
-    world.expect('(b) the snapshot replaces the first four entries', [other.snapshotIndex(3), other.log(3)],
-      [4, [3, 3]]);
+    world.expect(
+      '(b) the snapshot replaces the first four entries',
+      [other.snapshotIndex(3), other.log(3)],
+      [4, [3, 3]],
+    );
     other.letTalk(1, 2, 3);
     other.heartbeat(1);
     other.letTalk(1, 2, 3);

@@ -19,11 +19,16 @@ export default scenario({
 
   play(world) {
     const cluster = world.cluster({
-      nodes: 5, voters: [1, 2, 3], network: 'held', settings: { maxBatchEntries: 1, maxInFlight: 1 },
+      nodes: 5,
+      voters: [1, 2, 3],
+      network: 'held',
+      settings: { maxBatchEntries: 1, maxInFlight: 1 },
     });
     const joint = { voters: [3, 4, 5], oldVoters: [1, 2, 3], learners: [] };
 
-    world.tell('Node 1 leads the voters 1, 2 and 3, and starts to change them to 3, 4 and 5. Node 4 gets the joint entry, but its reply is delayed.');
+    world.tell(
+      'Node 1 leads the voters 1, 2 and 3, and starts to change them to 3, 4 and 5. Node 4 gets the joint entry, but its reply is delayed.',
+    );
     cluster.stand(1, [2, 3]);
     cluster.letTalk(1, 2, 3);
     const change = cluster.propose(1, changeVoters([3, 4, 5]));
@@ -35,7 +40,9 @@ export default scenario({
     cluster.deliver({ from: 1, to: 4 });
     world.expect('node 4 uses the joint configuration', cluster.configuration(4), joint);
 
-    world.tell('Node 1 commits it with nodes 2, 3 and 5. Then it appends the new configuration, which reaches no other node.');
+    world.tell(
+      'Node 1 commits it with nodes 2, 3 and 5. Then it appends the new configuration, which reaches no other node.',
+    );
     cluster.deliver({ from: 1, to: 5 });
     cluster.deliver({ from: 5, to: 1 });
     cluster.deliver({ from: 1, to: 5 });
@@ -43,8 +50,11 @@ export default scenario({
     cluster.deliverAll({ from: 1, to: [2, 3, 5] });
     cluster.deliverAll({ from: [2, 3, 5], to: 1 });
     cluster.dropAll();
-    world.expect('the joint entry is committed, but not the one after it',
-      [cluster.commitIndex(1), cluster.lastIndex(1)], [2, 3]);
+    world.expect(
+      'the joint entry is committed, but not the one after it',
+      [cluster.commitIndex(1), cluster.lastIndex(1)],
+      [2, 3],
+    );
 
     world.tell('Node 4 learns this from a heartbeat. It takes a snapshot, crashes, and restarts from the snapshot.');
     cluster.heartbeat(1);
@@ -55,7 +65,9 @@ export default scenario({
     world.expect('its log is empty after the snapshot', [cluster.snapshotIndex(4), cluster.log(4)], [2, []]);
     world.expect('it still uses the joint configuration', cluster.configuration(4), joint);
 
-    world.tell('Node 1 crashes, and node 4 starts an election. With node 5 it has a majority of the new voters, but none of the old ones.');
+    world.tell(
+      'Node 1 crashes, and node 4 starts an election. With node 5 it has a majority of the new voters, but none of the old ones.',
+    );
     cluster.crash(1);
     cluster.dropAll();
     cluster.stand(4, [5]);
@@ -68,8 +80,15 @@ export default scenario({
     cluster.letTalk(2, 3, 4, 5);
     cluster.heartbeat(4);
     cluster.letTalk(2, 3, 4, 5);
-    world.expect('nodes 3, 4 and 5 use the new voters', [3, 4, 5].map((node) => cluster.configuration(node).voters),
-      [[3, 4, 5], [3, 4, 5], [3, 4, 5]]);
+    world.expect(
+      'nodes 3, 4 and 5 use the new voters',
+      [3, 4, 5].map((node) => cluster.configuration(node).voters),
+      [
+        [3, 4, 5],
+        [3, 4, 5],
+        [3, 4, 5],
+      ],
+    );
     world.expect('the operator got no answer, because node 1 crashed', change.outcome, 'no answer');
   },
 });

@@ -35,7 +35,11 @@ export default scenario({
     cluster.deliver({ from: 2, to: 3 });
     cluster.deliver({ from: 1, to: 2 });
     cluster.deliver({ from: 2, to: 1 });
-    world.expect('each node voted once', cluster.nodes.map((node) => cluster.votedFor(node)), [1, 2, 1, 2, null]);
+    world.expect(
+      'each node voted once',
+      cluster.nodes.map((node) => cluster.votedFor(node)),
+      [1, 2, 1, 2, null],
+    );
 
     world.tell('The replies arrive. Each vote arrives twice.');
     cluster.deliverAll({ kind: 'requestVoteReply' });
@@ -46,6 +50,10 @@ export default scenario({
     cluster.stand(2, [1, 3, 4]);
     world.expect('node 2 leads term 2', cluster.leadersOf(2), [2]);
     cluster.letTalk(1, 2, 3, 4);
-    world.expect('the others follow it', [1, 3, 4].map((node) => cluster.role(node)), ['follower', 'follower', 'follower']);
+    world.expect(
+      'the others follow it',
+      [1, 3, 4].map((node) => cluster.role(node)),
+      ['follower', 'follower', 'follower'],
+    );
   },
 });

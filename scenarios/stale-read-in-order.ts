@@ -32,16 +32,25 @@ export default scenario({
     world.tell('A client that has not read anything yet reads from node 3 and from node 1.');
     const old = stranger.ask(3, read('x', 'stale'));
     const fresh = stranger.ask(1, read('x', 'stale'));
-    world.expect('node 3 immediately returns its old value',
-      [old.outcome, old.answer?.type === 'ok' && old.answer.result.index], ['old', 2]);
-    world.expect('node 1 returns the new value', [fresh.outcome, fresh.answer?.type === 'ok' && fresh.answer.result.index],
-      ['new', 3]);
+    world.expect(
+      'node 3 immediately returns its old value',
+      [old.outcome, old.answer?.type === 'ok' && old.answer.result.index],
+      ['old', 2],
+    );
+    world.expect(
+      'node 1 returns the new value',
+      [fresh.outcome, fresh.answer?.type === 'ok' && fresh.answer.result.index],
+      ['new', 3],
+    );
 
     world.tell('Both clients have now seen index 3. They send this index when they read from node 3.');
     const byWriter = writer.ask(3, read('x', 'stale', seen));
     const byStranger = stranger.ask(3, read('x', 'stale', 3));
-    world.expect('node 3 refuses, because it is behind', [byWriter.outcome, byStranger.outcome],
-      ['refused: behind', 'refused: behind']);
+    world.expect(
+      'node 3 refuses, because it is behind',
+      [byWriter.outcome, byStranger.outcome],
+      ['refused: behind', 'refused: behind'],
+    );
 
     world.tell('Node 3 is connected again and catches up.');
     cluster.heal();

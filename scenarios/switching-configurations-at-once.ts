@@ -31,22 +31,32 @@ export default scenario({
     const change = cluster.propose(3, changeVoters([1, 2, 3, 4, 5]));
     cluster.letTalk(3, 4, 5);
     cluster.dropAll({ from: 3 });
-    world.expect('node 4 uses the joint configuration', cluster.configuration(4),
-      { voters: [1, 2, 3, 4, 5], oldVoters: [1, 2, 3], learners: [] });
-    world.expect('node 1 uses the old configuration', cluster.configuration(1),
-      { voters: [1, 2, 3], oldVoters: null, learners: [] });
+    world.expect('node 4 uses the joint configuration', cluster.configuration(4), {
+      voters: [1, 2, 3, 4, 5],
+      oldVoters: [1, 2, 3],
+      learners: [],
+    });
+    world.expect('node 1 uses the old configuration', cluster.configuration(1), {
+      voters: [1, 2, 3],
+      oldVoters: null,
+      learners: [],
+    });
 
     world.tell('S1 and S4 both start an election for term 2. S1 has the votes of 1 and 2, which are two of three.');
     cluster.stand(1, [2]);
     world.expect('S1 leads term 2', cluster.leadersOf(2), [1]);
 
-    world.tell('S4 has the votes of 3, 4 and 5. These are three of the five new voters, but only one of the three old voters.');
+    world.tell(
+      'S4 has the votes of 3, 4 and 5. These are three of the five new voters, but only one of the three old voters.',
+    );
     cluster.stand(4, [3, 5]);
     world.expect('S3 and S5 did vote for it', [cluster.votedFor(3), cluster.votedFor(5)], [4, 4]);
     world.expect('S4 does not become leader', cluster.role(4), 'candidate');
     world.expect('term 2 has one leader', cluster.leadersOf(2), [1]);
 
-    world.tell('S1 continues with the old configuration. On S3, the change is replaced by an entry of S1 and rolled back.');
+    world.tell(
+      'S1 continues with the old configuration. On S3, the change is replaced by an entry of S1 and rolled back.',
+    );
     cluster.dropAll({ from: 4 });
     cluster.propose(1, put('x', 1));
     cluster.letTalk(1, 2, 3);
@@ -59,8 +69,15 @@ export default scenario({
     cluster.heartbeat(1);
     cluster.letTalk(...cluster.nodes);
     world.expect('the change succeeds', again.outcome, null);
-    world.expect('all five nodes use the new configuration', cluster.nodes.map((node) => cluster.configuration(node)),
-      cluster.nodes.map(() => ({ voters: [1, 2, 3, 4, 5], oldVoters: null, learners: [] })));
-    world.expect('all logs are equal', cluster.logs(), cluster.nodes.map(() => cluster.log(1)));
+    world.expect(
+      'all five nodes use the new configuration',
+      cluster.nodes.map((node) => cluster.configuration(node)),
+      cluster.nodes.map(() => ({ voters: [1, 2, 3, 4, 5], oldVoters: null, learners: [] })),
+    );
+    world.expect(
+      'all logs are equal',
+      cluster.logs(),
+      cluster.nodes.map(() => cluster.log(1)),
+    );
   },
 });

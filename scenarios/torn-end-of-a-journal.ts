@@ -45,9 +45,15 @@ export default scenario({
     world.expect('its term and vote', [cluster.term(2), cluster.votedFor(2)], [1, 1]);
     world.expect('its log', cluster.log(2), [1, 1]);
 
-    world.tell('Node 2 starts an election and wins with the vote of node 3. It must have the write that node 1 committed.');
+    world.tell(
+      'Node 2 starts an election and wins with the vote of node 3. It must have the write that node 1 committed.',
+    );
     cluster.stand(2, [3]);
-    world.expect('node 2 leads term 2, and term 1 had only one leader', [cluster.leadersOf(2), cluster.leadersOf(1)], [[2], [1]]);
+    world.expect(
+      'node 2 leads term 2, and term 1 had only one leader',
+      [cluster.leadersOf(2), cluster.leadersOf(1)],
+      [[2], [1]],
+    );
     cluster.letTalk(2, 3);
     world.expect('the write is still there', cluster.value(2, 'x'), 1);
   },

@@ -22,8 +22,11 @@ export default scenario({
     world.tell('Node 3 is isolated, so every write needs the disks of nodes 1 and 2.');
     cluster.isolate(3);
     const writes = [1, 2].map((value) => cluster.propose(1, put('x', value)));
-    cluster.until('node 2 has applied two writes', () => writes.every(({ answer }) => answer?.type === 'ok') && cluster.commitIndex(2) === 3,
-      { withinMs: 200 });
+    cluster.until(
+      'node 2 has applied two writes',
+      () => writes.every(({ answer }) => answer?.type === 'ok') && cluster.commitIndex(2) === 3,
+      { withinMs: 200 },
+    );
 
     world.tell('The disk of node 2 becomes slow. Node 2 takes a snapshot, and receives another write meanwhile.');
     cluster.slowDisk(2, 10);

@@ -21,13 +21,18 @@ export default scenario({
     const cluster = world.cluster({ nodes: 5, voters: [1, 2, 3], network: 'held' });
     const client = cluster.client();
 
-    world.tell('Node 1 leads term 1 with the voters 1, 2 and 3. It adds node 4, but nodes 2 and 3 do not receive this entry.');
+    world.tell(
+      'Node 1 leads term 1 with the voters 1, 2 and 3. It adds node 4, but nodes 2 and 3 do not receive this entry.',
+    );
     cluster.stand(1, [2, 3]);
     cluster.letTalk(1, 2, 3);
     const first = cluster.propose(1, addVoter(4));
     cluster.letTalk(1, 4);
-    world.expect('two of four nodes have the change, so it is not committed', [first.outcome, cluster.commitIndex(1)],
-      ['no answer', 1]);
+    world.expect(
+      'two of four nodes have the change, so it is not committed',
+      [first.outcome, cluster.commitIndex(1)],
+      ['no answer', 1],
+    );
 
     world.tell('Node 1 is asked to add node 5 too.');
     const second = cluster.propose(1, addVoter(5));
@@ -36,7 +41,9 @@ export default scenario({
     cluster.letTalk(1, 4, 5);
     world.expect('a write is not committed either', write.outcome, 'no answer');
 
-    world.tell('Nodes 2 and 3 do not hear from a leader. Node 2 wins term 2 with two of three votes and commits a write.');
+    world.tell(
+      'Nodes 2 and 3 do not hear from a leader. Node 2 wins term 2 with two of three votes and commits a write.',
+    );
     cluster.dropAll({ from: 1 });
     cluster.stand(2, [3]);
     world.expect('node 2 leads term 2', cluster.leadersOf(2), [2]);
@@ -47,8 +54,11 @@ export default scenario({
     world.tell('Node 1 learns of term 2. Its change was not committed and is replaced.');
     cluster.heartbeat(2);
     cluster.letTalk(1, 2, 3);
-    world.expect('the operator and the client are told that the outcome is unknown', [first.outcome, write.outcome],
-      ['unknown', 'unknown']);
+    world.expect(
+      'the operator and the client are told that the outcome is unknown',
+      [first.outcome, write.outcome],
+      ['unknown', 'unknown'],
+    );
     world.expect('node 1 uses the voters 1, 2 and 3 again', cluster.configuration(1).voters, [1, 2, 3]);
 
     world.tell('Both nodes are added, one after the other.');
@@ -59,6 +69,10 @@ export default scenario({
     world.expect('both changes succeed', [again.outcome, last.outcome], [null, null]);
     cluster.heartbeat(2);
     cluster.letTalk(...cluster.nodes);
-    world.expect('all logs are equal', cluster.logs(), cluster.nodes.map(() => [1, 2, 2, 2, 2]));
+    world.expect(
+      'all logs are equal',
+      cluster.logs(),
+      cluster.nodes.map(() => [1, 2, 2, 2, 2]),
+    );
   },
 });

@@ -20,12 +20,18 @@ export default scenario({
   play(world) {
     const cluster = world.cluster({ nodes: 3, network: 'held', syncMs: 20 });
 
-    world.tell('A disk sync takes 20 ms. Nodes 1 and 3 start an election for term 1. They send their requests when their own votes are on disk.');
+    world.tell(
+      'A disk sync takes 20 ms. Nodes 1 and 3 start an election for term 1. They send their requests when their own votes are on disk.',
+    );
     cluster.timeout(1);
     cluster.timeout(3);
     world.expect('no message is in transit yet', cluster.messages(), []);
     cluster.run(30);
-    world.expect('now both have sent their requests', cluster.messages({ to: 2 }).map(({ from }) => from), [1, 3]);
+    world.expect(
+      'now both have sent their requests',
+      cluster.messages({ to: 2 }).map(({ from }) => from),
+      [1, 3],
+    );
 
     world.tell('Node 2 gets the request of node 1 and votes for it. Node 2 crashes 5 ms later.');
     cluster.deliver({ from: 1, to: 2 });

@@ -29,7 +29,8 @@ if (against === undefined) {
 } else {
   run(process.execPath, [join('scripts', 'build.mjs')]);
   const older = join(compiled(against), 'dist');
-  for (const name of names) run(process.execPath, [join('dist-bench', 'bench', 'against', `${name}.js`), older, join(root, 'dist')]);
+  for (const name of names)
+    run(process.execPath, [join('dist-bench', 'bench', 'against', `${name}.js`), older, join(root, 'dist')]);
 }
 
 function request() {
@@ -49,12 +50,18 @@ function request() {
 }
 
 function benchmarksIn(folder) {
-  return readdirSync(join(root, folder)).filter((name) => name.endsWith('.ts')).map((name) => name.slice(0, -3)).sort();
+  return readdirSync(join(root, folder))
+    .filter((name) => name.endsWith('.ts'))
+    .map((name) => name.slice(0, -3))
+    .sort();
 }
 
 /** Returns the folder of a commit, after it was installed and compiled there. */
 function compiled(commit) {
-  const found = spawnSync('git', ['rev-parse', '--verify', '--quiet', '--end-of-options', `${commit}^{commit}`], { cwd: root, encoding: 'utf8' });
+  const found = spawnSync('git', ['rev-parse', '--verify', '--quiet', '--end-of-options', `${commit}^{commit}`], {
+    cwd: root,
+    encoding: 'utf8',
+  });
   if (found.status !== 0) fail(`no commit ${commit} in this repository`);
   const hash = found.stdout.trim();
   const folder = join(root, 'dist-bench', 'versions', hash);

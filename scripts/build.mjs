@@ -19,7 +19,10 @@ const tsc = join(dirname(createRequire(import.meta.url).resolve('typescript-nati
 const projects = ['core', 'impure', 'scenarios'];
 
 forgetWhatIsMissing();
-const compiled = spawnSync(process.execPath, [tsc, '--build', 'config/tsconfig.build.json'], { cwd: root, stdio: 'inherit' });
+const compiled = spawnSync(process.execPath, [tsc, '--build', 'config/tsconfig.build.json'], {
+  cwd: root,
+  stdio: 'inherit',
+});
 if (compiled.status !== 0) process.exit(compiled.status ?? 1);
 removeOrphans();
 await bundleProgram();

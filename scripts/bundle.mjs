@@ -12,7 +12,19 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const chunks = join(root, 'dist/chunks');
 /** The entry modules. Other programs that import them get the same module instances as the program itself. */
 const entries = [
-  'index', 'testing/fast-check', 'testing/vitest', 'cli/main', 'cli/program', 'campaign/workers/worker', 'cli/histories/history-worker', 'campaign/workers/process-worker', 'runtimes/process/watchdog', 'systems/library/virtual-time/virtual-time', 'runtimes/shared-library/library-server', 'systems/raft/system', 'systems/register/system',
+  'index',
+  'testing/fast-check',
+  'testing/vitest',
+  'cli/main',
+  'cli/program',
+  'campaign/workers/worker',
+  'cli/histories/history-worker',
+  'campaign/workers/process-worker',
+  'runtimes/process/watchdog',
+  'systems/library/virtual-time/virtual-time',
+  'runtimes/shared-library/library-server',
+  'systems/raft/system',
+  'systems/register/system',
 ];
 const included = ['chalk', 'yargs', 'zod'];
 /** These modules and their imports are the code that runs for each event. */
@@ -22,8 +34,12 @@ export async function bundleProgram() {
   const { dependencies, peerDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const external = Object.keys({ ...dependencies, ...peerDependencies }).filter((name) => !included.includes(name));
   const metafile = await bundle({
-    entryPoints: entries.map((entry) => `src/${entry}.ts`), outbase: 'src', outdir: 'dist', chunkNames: 'chunks/[name]-[hash]',
-    splitting: true, external,
+    entryPoints: entries.map((entry) => `src/${entry}.ts`),
+    outbase: 'src',
+    outdir: 'dist',
+    chunkNames: 'chunks/[name]-[hash]',
+    splitting: true,
+    external,
   });
   const made = Object.keys(metafile.outputs);
   for (const name of readdirSync(chunks)) {
@@ -38,10 +54,21 @@ export async function bundleBenchmark(name) {
 }
 
 async function bundle(options) {
-  const plugin = smallBytecode(frequent.map((entry) => join(root, `src/${entry}.ts`)), join(root, 'config/tsconfig.base.json'));
+  const plugin = smallBytecode(
+    frequent.map((entry) => join(root, `src/${entry}.ts`)),
+    join(root, 'config/tsconfig.base.json'),
+  );
   const { metafile, outputFiles } = await build({
-    absWorkingDir: root, bundle: true, format: 'esm', platform: 'node', target: 'node20', metafile: true, write: false,
-    logLevel: 'warning', plugins: [plugin], ...options,
+    absWorkingDir: root,
+    bundle: true,
+    format: 'esm',
+    platform: 'node',
+    target: 'node20',
+    metafile: true,
+    write: false,
+    logLevel: 'warning',
+    plugins: [plugin],
+    ...options,
   });
   for (const [path, text] of withConstants(outputFiles)) {
     mkdirSync(dirname(path), { recursive: true });
@@ -53,9 +80,12 @@ async function bundle(options) {
 /** Returns the licenses of the included packages and of their dependencies. */
 export function licensesOf(files) {
   const packages = new Set(files.flatMap((file) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0] ?? []));
-  return [...packages].sort().map((path) => {
-    const license = readdirSync(join(root, path)).find((name) => /^licen[cs]e/i.test(name));
-    if (license === undefined) throw new Error(`${path} has no license file`);
-    return `${path.replace(/^.*node_modules\//, '')}\n\n${readFileSync(join(root, path, license), 'utf8').trim()}\n`;
-  }).join(`\n${'-'.repeat(80)}\n\n`);
+  return [...packages]
+    .sort()
+    .map((path) => {
+      const license = readdirSync(join(root, path)).find((name) => /^licen[cs]e/i.test(name));
+      if (license === undefined) throw new Error(`${path} has no license file`);
+      return `${path.replace(/^.*node_modules\//, '')}\n\n${readFileSync(join(root, path, license), 'utf8').trim()}\n`;
+    })
+    .join(`\n${'-'.repeat(80)}\n\n`);
 }

@@ -11,8 +11,12 @@ import { parse } from 'acorn';
 export function withConstants(files) {
   const bundles = new Map(files.map(({ path, text }) => [path, analysed(text)]));
   const isConstantIn = (path, name) => bundles.get(path)?.exported.has(name) ?? false;
-  return new Map([...bundles].map(([path, bundle]) =>
-    [path, rewritten(bundle, (from, name) => isConstantIn(join(dirname(path), from), name))]));
+  return new Map(
+    [...bundles].map(([path, bundle]) => [
+      path,
+      rewritten(bundle, (from, name) => isConstantIn(join(dirname(path), from), name)),
+    ]),
+  );
 }
 
 /** Finds the top-level statements that can become constants, and the exports that they declare. */
@@ -24,7 +28,10 @@ function analysed(text) {
   let isOurs = false;
   for (const [i, statement] of body.entries()) {
     // esbuild writes the path of each source file in a comment before its code.
-    const source = text.slice(body[i - 1]?.end ?? 0, statement.start).match(/^\/\/ \S+\.\w+$/gm)?.at(-1);
+    const source = text
+      .slice(body[i - 1]?.end ?? 0, statement.start)
+      .match(/^\/\/ \S+\.\w+$/gm)
+      ?.at(-1);
     if (source !== undefined) isOurs = source.startsWith('// src/');
     const name = isOurs ? declaredBy(statement) : undefined;
     if (name !== undefined && !assigned.has(name)) constants.set(name, statement);
@@ -50,7 +57,12 @@ function collectAssigned(node, names, isTarget = false) {
   }
 }
 
-const TARGETS = { AssignmentExpression: 'left', UpdateExpression: 'argument', ForOfStatement: 'left', ForInStatement: 'left' };
+const TARGETS = {
+  AssignmentExpression: 'left',
+  UpdateExpression: 'argument',
+  ForOfStatement: 'left',
+  ForInStatement: 'left',
+};
 
 /** Functions and imports can be used before their place in the text, so their constants move to the top. */
 function rewritten({ text, body, constants }, isConstantImport) {
@@ -66,7 +78,9 @@ function rewritten({ text, body, constants }, isConstantImport) {
   for (const [name, { type, start, end }] of constants) {
     const isFunction = type === 'FunctionDeclaration';
     if (isFunction) top.push(`const ${name} = ${text.slice(start, end)};\n`);
-    edits.push(isFunction ? { start, end, replacement: '' } : { start, end: start + 'var'.length, replacement: 'const' });
+    edits.push(
+      isFunction ? { start, end, replacement: '' } : { start, end: start + 'var'.length, replacement: 'const' },
+    );
   }
   let position = /^#!.*\n/.exec(text)?.[0].length ?? 0;
   const parts = [text.slice(0, position), ...top];

@@ -12,16 +12,30 @@ const guest = join(root, 'src/runtimes/javascript/guest');
 /** Packages that load the package `process` get the global object. */
 const processPackage = {
   name: 'process',
-  setup: (setup) => { setup.onResolve({ filter: /^process\/?$/ }, () => ({ path: join(guest, 'process-package.cjs') })); },
+  setup: (setup) => {
+    setup.onResolve({ filter: /^process\/?$/ }, () => ({ path: join(guest, 'process-package.cjs') }));
+  },
 };
 
 export async function buildJavaScriptRuntime() {
   const { metafile } = await build({
-    absWorkingDir: root, outfile: 'dist/runtimes/javascript-runtime.js', bundle: true, format: 'iife', globalName: 'whitewaterRuntime', platform: 'browser',
-    target: 'node20', mainFields: ['main'], minifySyntax: true, minifyWhitespace: true, logLevel: 'warning', metafile: true,
+    absWorkingDir: root,
+    outfile: 'dist/runtimes/javascript-runtime.js',
+    bundle: true,
+    format: 'iife',
+    globalName: 'whitewaterRuntime',
+    platform: 'browser',
+    target: 'node20',
+    mainFields: ['main'],
+    minifySyntax: true,
+    minifyWhitespace: true,
+    logLevel: 'warning',
+    metafile: true,
     stdin: { contents: 'import { boot } from "./boot.ts"; export { boot }', resolveDir: guest, loader: 'ts' },
-    banner: { js: '(() => {' }, footer: { js: 'return whitewaterRuntime.boot })()' },
-    define: { global: 'globalThis' }, plugins: [processPackage],
+    banner: { js: '(() => {' },
+    footer: { js: 'return whitewaterRuntime.boot })()' },
+    define: { global: 'globalThis' },
+    plugins: [processPackage],
   });
   writeFileSync(join(root, 'dist/runtimes/LICENSES.txt'), licensesOf(Object.keys(metafile.inputs)));
 }

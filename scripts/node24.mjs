@@ -13,7 +13,9 @@ import { fileURLToPath } from 'node:url';
 const version = '24.21.0';
 const { platform, arch } = process;
 const windows = platform === 'win32';
-const name = [platform === 'darwin' && arch === 'arm64' ? 'node-bin' : 'node', windows ? 'win' : platform, arch].join('-');
+const name = [platform === 'darwin' && arch === 'arm64' ? 'node-bin' : 'node', windows ? 'win' : platform, arch].join(
+  '-',
+);
 const prefix = join(dirname(dirname(fileURLToPath(import.meta.url))), 'node_modules', '.cache', `node-${version}`);
 const binary = join(prefix, 'node_modules', name, 'bin', windows ? 'node.exe' : 'node');
 

@@ -28,7 +28,11 @@ export async function buildPage() {
     plugins: [viteSingleFile({ removeViteModuleLoader: true })],
     oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
     build: {
-      outDir: dirname(output), emptyOutDir: true, target: 'es2023', modulePreload: false, reportCompressedSize: false,
+      outDir: dirname(output),
+      emptyOutDir: true,
+      target: 'es2023',
+      modulePreload: false,
+      reportCompressedSize: false,
       rolldownOptions: { input: join(root, 'src/page/run.html') },
     },
   });
@@ -37,7 +41,12 @@ export async function buildPage() {
 
 function hashOfInputs() {
   const hash = createHash('sha256');
-  for (const file of inputs.flatMap(filesOf)) hash.update(file).update('\0').update(readFileSync(join(root, file))).update('\0');
+  for (const file of inputs.flatMap(filesOf))
+    hash
+      .update(file)
+      .update('\0')
+      .update(readFileSync(join(root, file)))
+      .update('\0');
   return hash.digest('hex');
 }
 

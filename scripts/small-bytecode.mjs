@@ -10,13 +10,22 @@ import ts from 'typescript';
 export function smallBytecode(entries, config) {
   const { options } = ts.getParsedCommandLineOfConfigFile(config, {}, ts.sys);
   const program = ts.createProgram(entries, options);
-  const types = { checker: program.getTypeChecker(), assertFile: program.getSourceFile(join(dirname(config), '../src/base/assert.ts')) };
-  const texts = new Map(program.getSourceFiles().filter(({ isDeclarationFile }) => !isDeclarationFile)
-    .map((file) => [resolve(file.fileName), textOf(file, types)]));
+  const types = {
+    checker: program.getTypeChecker(),
+    assertFile: program.getSourceFile(join(dirname(config), '../src/base/assert.ts')),
+  };
+  const texts = new Map(
+    program
+      .getSourceFiles()
+      .filter(({ isDeclarationFile }) => !isDeclarationFile)
+      .map((file) => [resolve(file.fileName), textOf(file, types)]),
+  );
   return {
     name: 'small-bytecode',
     setup(build) {
-      build.onLoad({ filter: /\.ts$/ }, ({ path }) => (texts.has(path) ? { contents: texts.get(path), loader: 'ts' } : undefined));
+      build.onLoad({ filter: /\.ts$/ }, ({ path }) =>
+        texts.has(path) ? { contents: texts.get(path), loader: 'ts' } : undefined,
+      );
     },
   };
 }
@@ -37,9 +46,15 @@ function textOf(node, types) {
 
 /** Results of calls are excluded, because a user's function in JavaScript can return any iterable, whatever its type says. */
 function isLoopOverArray(node, { checker }) {
-  const isArray = (type) => (type.isUnion() ? type.types.every(isArray) : checker.isArrayType(type) || checker.isTupleType(type));
-  return ts.isForOfStatement(node) && node.awaitModifier === undefined && ts.isVariableDeclarationList(node.initializer)
-    && !hasEffect(node.expression) && isArray(checker.getTypeAtLocation(node.expression));
+  const isArray = (type) =>
+    type.isUnion() ? type.types.every(isArray) : checker.isArrayType(type) || checker.isTupleType(type);
+  return (
+    ts.isForOfStatement(node) &&
+    node.awaitModifier === undefined &&
+    ts.isVariableDeclarationList(node.initializer) &&
+    !hasEffect(node.expression) &&
+    isArray(checker.getTypeAtLocation(node.expression))
+  );
 }
 
 /** Visits the same elements as `for…of`, even if the array changes meanwhile. */
@@ -54,9 +69,15 @@ function indexLoop({ pos, initializer, expression, statement }, types) {
 /** Whether `node` calls our `assert`, with a message and values that need not be computed if the condition holds. */
 function isPlainAssertion(node, { checker, assertFile }) {
   if (!ts.isExpressionStatement(node) || !ts.isCallExpression(node.expression)) return false;
-  const { expression: callee, arguments: [, ...others] } = node.expression;
-  return callee.getText() === 'assert' && !others.some(hasEffect)
-    && checker.getTypeAtLocation(callee).symbol?.valueDeclaration?.getSourceFile() === assertFile;
+  const {
+    expression: callee,
+    arguments: [, ...others],
+  } = node.expression;
+  return (
+    callee.getText() === 'assert' &&
+    !others.some(hasEffect) &&
+    checker.getTypeAtLocation(callee).symbol?.valueDeclaration?.getSourceFile() === assertFile
+  );
 }
 
 function lazyAssertion({ expression }, types) {
@@ -66,6 +87,11 @@ function lazyAssertion({ expression }, types) {
 
 /** Whether an expression may call or change something. */
 function hasEffect(node) {
-  return ts.isCallLikeExpression(node) || ts.isAssignmentExpression(node) || ts.isPostfixUnaryExpression(node)
-    || ts.isPrefixUnaryExpression(node) || ts.forEachChild(node, hasEffect) === true;
+  return (
+    ts.isCallLikeExpression(node) ||
+    ts.isAssignmentExpression(node) ||
+    ts.isPostfixUnaryExpression(node) ||
+    ts.isPrefixUnaryExpression(node) ||
+    ts.forEachChild(node, hasEffect) === true
+  );
 }

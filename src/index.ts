@@ -5,8 +5,21 @@
 
 // Scenarios: scripts that control a Raft cluster step by step.
 export {
-  addLearner, addVoter, append, changeVoters, compareAndSet, get, inSession, openSession, promoteLearner, put,
-  read, remove, removeNode, takeSnapshot, transferLeadership,
+  addLearner,
+  addVoter,
+  append,
+  changeVoters,
+  compareAndSet,
+  get,
+  inSession,
+  openSession,
+  promoteLearner,
+  put,
+  read,
+  remove,
+  removeNode,
+  takeSnapshot,
+  transferLeadership,
 } from './debug/scenario/commands.ts';
 export type { Cluster, CrashOptions, IsolateOptions, Lasting, RecoverOptions } from './debug/scenario/cluster.ts';
 export type { ClusterOptions, LogContent, TriggeredFault, WorldOptions } from './debug/scenario/cluster-plan.ts';
@@ -25,15 +38,40 @@ export type { ParsedCase } from './run/cases/check-case.ts';
 export { makeChoices, type Outcome, prepare, run, type Running, type Watcher } from './run/run.ts';
 export { planCase, type PlanOutcome, type RunOptions, runPlan, type TestPlan } from './run/test-plan.ts';
 export type {
-  ClockSettings, DiskSettings, Fault, FaultAction, Json, Latency, NetworkSettings, OperatorSettings,
-  PhaseName, Phases, Plan, Ppm, Reseed, Side, Target, When, WorkloadSettings,
+  ClockSettings,
+  DiskSettings,
+  Fault,
+  FaultAction,
+  Json,
+  Latency,
+  NetworkSettings,
+  OperatorSettings,
+  PhaseName,
+  Phases,
+  Plan,
+  Ppm,
+  Reseed,
+  Side,
+  Target,
+  When,
+  WorkloadSettings,
 } from './kernel/plan.ts';
 
 // Systems under test: Raft, the register example, or your own.
 export { digestJson, type Sink } from './base/digest.ts';
 export type { Stream } from './base/random.ts';
 export type {
-  Answer, BootContext, Booted, Damaged, Effect, Micros, NodeEvent, NodeId, Protocol, RequestId, Vocabulary,
+  Answer,
+  BootContext,
+  Booted,
+  Damaged,
+  Effect,
+  Micros,
+  NodeEvent,
+  NodeId,
+  Protocol,
+  RequestId,
+  Vocabulary,
 } from './protocol.ts';
 export type { Draw } from './kernel/choices.ts';
 export type { CrashDamage, DiskFailure, LossReason, Moment, Observer } from './kernel/observer.ts';
@@ -44,21 +82,57 @@ export type { LogCell, NodePicture, PeerPicture, Pictures } from './system-inter
 export { raftSystem } from './systems/raft/system.ts';
 export { registerSystem } from './systems/register/system.ts';
 export {
-  type Configuration, type EntryId, type FollowerProgress, type LogEntry, type Meaning, type NodeContract, type NodeLog, type NodeState,
-  type RecordView, type RequestView, type SnapshotState, type StatePart,
+  type Configuration,
+  type EntryId,
+  type FollowerProgress,
+  type LogEntry,
+  type Meaning,
+  type NodeContract,
+  type NodeLog,
+  type NodeState,
+  type RecordView,
+  type RequestView,
+  type SnapshotState,
+  type StatePart,
 } from './facts/contract.ts';
 export type { Wanted } from './facts/views.ts';
 export { type AvailableChecker, checkersOf, type Timing } from './facts/inspect.ts';
 export { type ConsensusSystem, defineConsensusSystem } from './consensus/define.ts';
 export type {
-  LibraryFeature, LibraryHost, LibraryMessageType, LibraryNode, LibraryRecord, LibrarySettings, LibrarySnapshot, LibraryStatus,
-  MessageAbout, RaftLibrary, RecoveredDisk,
+  LibraryFeature,
+  LibraryHost,
+  LibraryMessageType,
+  LibraryNode,
+  LibraryRecord,
+  LibrarySettings,
+  LibrarySnapshot,
+  LibraryStatus,
+  MessageAbout,
+  RaftLibrary,
+  RecoveredDisk,
 } from './systems/library/library.ts';
 export { raftLibrary } from './systems/library/system.ts';
 export {
-  type ChangeTeller, type CheckerName, type ClientsWatch, type Control, type CoverageWatch, defineSystem, type Difficulty, type FaultKind,
-  type Inspection, type LeftOut, type Mutant, type Narrator, type Needs, type Parsed, type Problem, type Profile, type System,
-  type SystemSwarm, type Variant, type WorldPace,
+  type ChangeTeller,
+  type CheckerName,
+  type ClientsWatch,
+  type Control,
+  type CoverageWatch,
+  defineSystem,
+  type Difficulty,
+  type FaultKind,
+  type Inspection,
+  type LeftOut,
+  type Mutant,
+  type Narrator,
+  type Needs,
+  type Parsed,
+  type Problem,
+  type Profile,
+  type System,
+  type SystemSwarm,
+  type Variant,
+  type WorldPace,
 } from './system-interface/system.ts';
 
 // Client histories of any system, and their verification against a model.
@@ -66,7 +140,15 @@ export type { History, Mention, Operation } from './history/judge/history.ts';
 export { DEFAULT_BOUNDS, judge, verdictOf } from './history/judge/judge.ts';
 export { type Counterexample, type Judgement, type Level, LEVELS } from './history/judge/judgement.ts';
 export { type Guard, type Identity, IMPOSSIBLE, type Model, type Way } from './history/judge/model.ts';
-export { type Answer as RecordedAnswer, type Call, MODEL_NAMES, type ModelName, type Value, type ValueModel, valueModel } from './history/judge/models.ts';
+export {
+  type Answer as RecordedAnswer,
+  type Call,
+  MODEL_NAMES,
+  type ModelName,
+  type Value,
+  type ValueModel,
+  valueModel,
+} from './history/judge/models.ts';
 export type { Bounds } from './history/judge/problem.ts';
 export { FORMAT_NAMES, type FormatName } from './history/formats/format-names.ts';
 export { guessFormat, parseHistory } from './history/formats/formats.ts';

@@ -43,11 +43,21 @@ export interface Vocabulary {
  * also jump forwards and backwards.
  */
 export type NodeEvent<V extends Vocabulary = Vocabulary> =
-  | { readonly type: 'message'; readonly nowUs: Micros; readonly wallUs: Micros;
-      readonly from: NodeId; readonly message: V['message'] }
+  | {
+      readonly type: 'message';
+      readonly nowUs: Micros;
+      readonly wallUs: Micros;
+      readonly from: NodeId;
+      readonly message: V['message'];
+    }
   | { readonly type: 'timer'; readonly nowUs: Micros; readonly wallUs: Micros; readonly timer: string }
-  | { readonly type: 'request'; readonly nowUs: Micros; readonly wallUs: Micros;
-      readonly request: RequestId; readonly command: V['command'] }
+  | {
+      readonly type: 'request';
+      readonly nowUs: Micros;
+      readonly wallUs: Micros;
+      readonly request: RequestId;
+      readonly command: V['command'];
+    }
   | { readonly type: 'resumed'; readonly nowUs: Micros; readonly wallUs: Micros; readonly signal: V['signal'] };
 
 /** A node's answer to a client's request. */
@@ -86,8 +96,13 @@ export type Effect<V extends Vocabulary = Vocabulary> =
    * have equal hashes on all nodes. `tookEffect` is false if the state machine recognised a repeated command
    * or refused the command. The default is true.
    */
-  | { readonly type: 'apply'; readonly index: number; readonly command: V['command']; readonly stateHash: number;
-      readonly tookEffect?: boolean }
+  | {
+      readonly type: 'apply';
+      readonly index: number;
+      readonly command: V['command'];
+      readonly stateHash: number;
+      readonly tookEffect?: boolean;
+    }
   /** Answers a client. The answer can come in any later step, not only in that of the request. */
   | { readonly type: 'reply'; readonly request: RequestId; readonly answer: Answer<V['result']> };
 

@@ -98,7 +98,9 @@ describe('the layer rule', () => {
   });
 
   test.each(Object.keys(mayImport))('lets %s use its own packages and no more', (from) => {
-    expect(packages.filter((name) => !isRefused(importer(from, name), name.replace('node:', '')))).toEqual(mayUse[from] ?? []);
+    expect(packages.filter((name) => !isRefused(importer(from, name), name.replace('node:', '')))).toEqual(
+      mayUse[from] ?? [],
+    );
   });
 
   test('refuses a cycle, a file outside the layers, and a scenario that reaches inside', () => {
@@ -134,7 +136,15 @@ function isRefused(from: string, to: string): boolean {
 
 function violations(): typeof refused {
   const depcruise = join(root, 'node_modules', 'dependency-cruiser', 'bin', 'dependency-cruise.mjs');
-  const args = [depcruise, '--config', join(root, '.dependency-cruiser.cjs'), '--output-type', 'json', 'src', 'scenarios'];
+  const args = [
+    depcruise,
+    '--config',
+    join(root, '.dependency-cruiser.cjs'),
+    '--output-type',
+    'json',
+    'src',
+    'scenarios',
+  ];
   const ended = spawnSync(process.execPath, args, { cwd: tree, encoding: 'utf8', maxBuffer: 1 << 28 });
   return Report.parse(JSON.parse(ended.stdout)).summary.violations;
 }

@@ -24,17 +24,23 @@ const open = await mutantsOfBoth();
 const rows: Row[] = [];
 
 print(`${trials} trials of up to ${SEEDS} seeds; medians, the older version first`);
-print(`${'mutant'.padEnd(26)}${'events'.padStart(22)}${'ratio'.padStart(7)}${'processor ms'.padStart(18)}${'ratio'.padStart(7)}`);
+print(
+  `${'mutant'.padEnd(26)}${'events'.padStart(22)}${'ratio'.padStart(7)}${'processor ms'.padStart(18)}${'ratio'.padStart(7)}`,
+);
 await Promise.all(Array.from({ length: Math.max(1, availableParallelism()) }, work));
-print(`\ngeometric means over ${rows.length} mutants, new/old: events ${ratio('events').toFixed(3)}, processor time ${ratio('seconds').toFixed(3)}`);
+print(
+  `\ngeometric means over ${rows.length} mutants, new/old: events ${ratio('events').toFixed(3)}, processor time ${ratio('seconds').toFixed(3)}`,
+);
 
 async function mutantsOfBoth(): Promise<string[]> {
-  const [before = [], after = []] = await Promise.all([older, newer].map(async (folder) => {
-    const version = new MeasuredVersion(folder, older);
-    const { mutants } = await version.do({ type: 'mutants' });
-    version.stop();
-    return mutants;
-  }));
+  const [before = [], after = []] = await Promise.all(
+    [older, newer].map(async (folder) => {
+      const version = new MeasuredVersion(folder, older);
+      const { mutants } = await version.do({ type: 'mutants' });
+      version.stop();
+      return mutants;
+    }),
+  );
   const wanted = process.env['MUTANTS']?.split(',') ?? before;
   return before.filter((id) => after.includes(id) && wanted.includes(id));
 }
@@ -54,9 +60,13 @@ async function work(): Promise<void> {
 async function compare(mutant: string, versions: readonly [MeasuredVersion, MeasuredVersion]): Promise<Row> {
   const found: [Measured[], Measured[]] = [[], []];
   for (let trial = 0; trial < trials; trial++) {
-    for (const i of [0, 1] as const) found[i].push(await versions[i].do({ type: 'search', mutant, from: trial * SEEDS, seeds: SEEDS }));
+    for (const i of [0, 1] as const)
+      found[i].push(await versions[i].do({ type: 'search', mutant, from: trial * SEEDS, seeds: SEEDS }));
   }
-  const both = (figure: (all: readonly Measured[]) => number): readonly [number, number] => [figure(found[0]), figure(found[1])];
+  const both = (figure: (all: readonly Measured[]) => number): readonly [number, number] => [
+    figure(found[0]),
+    figure(found[1]),
+  ];
   return {
     mutant,
     events: both((all) => median(all.map(({ events }) => events))),

@@ -10,7 +10,12 @@ import { join } from 'node:path';
 import { median } from '../support/measured-version.ts';
 
 const LIBRARIES = [
-  'javascript/raft.js', 'coaty/coaty.js', 'etcd-raft/libetcdraft.so', 'raft-rs/libraft-rs.so', 'openraft/libopenraft.so', 'libraft/libraft.so',
+  'javascript/raft.js',
+  'coaty/coaty.js',
+  'etcd-raft/libetcdraft.so',
+  'raft-rs/libraft-rs.so',
+  'openraft/libopenraft.so',
+  'libraft/libraft.so',
 ].map((file) => join('examples', 'libraries', file));
 const ROUNDS = 3;
 const SEEDS = 200;
@@ -38,14 +43,37 @@ function compare(library: string): void {
     rates.push(rate);
     milliseconds.push(perMinute);
   }
-  print(`${library}: ${Math.round(median(rates)).toLocaleString('en')} events/s, ratio ${median(ratios).toFixed(2)}; 60 virtual seconds of three nodes take ${
-    Math.round(median(milliseconds))} ms`);
+  print(
+    `${library}: ${Math.round(median(rates)).toLocaleString('en')} events/s, ratio ${median(ratios).toFixed(2)}; 60 virtual seconds of three nodes take ${Math.round(
+      median(milliseconds),
+    )} ms`,
+  );
 }
 
 function run(version: string, ...options: readonly string[]): { readonly rate: number; readonly perMinute: number } {
-  const words = ['campaign', '--seeds', String(SEEDS), '--jobs', '1', '--shrink-attempts', '0', '--json', '--quiet', '--out', out, ...options];
-  const { stdout } = spawnSync(process.execPath, [join(version, 'cli', 'main.js'), ...words], { encoding: 'utf8', maxBuffer: 1 << 28 });
-  const { events, wallSeconds, virtualSeconds } = JSON.parse(stdout) as { events: number; wallSeconds: number; virtualSeconds: number };
+  const words = [
+    'campaign',
+    '--seeds',
+    String(SEEDS),
+    '--jobs',
+    '1',
+    '--shrink-attempts',
+    '0',
+    '--json',
+    '--quiet',
+    '--out',
+    out,
+    ...options,
+  ];
+  const { stdout } = spawnSync(process.execPath, [join(version, 'cli', 'main.js'), ...words], {
+    encoding: 'utf8',
+    maxBuffer: 1 << 28,
+  });
+  const { events, wallSeconds, virtualSeconds } = JSON.parse(stdout) as {
+    events: number;
+    wallSeconds: number;
+    virtualSeconds: number;
+  };
   return { rate: events / wallSeconds, perMinute: (60_000 * wallSeconds) / virtualSeconds };
 }
 

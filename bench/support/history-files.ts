@@ -11,7 +11,8 @@ import { Stream } from '../../src/base/random.ts';
 import { longHistory } from '../../test/support/long-history.ts';
 
 /** A module that prints the resource usage of the process when it ends. */
-const REPORT = 'data:text/javascript,process.on("exit",()=>{const u=process.resourceUsage();process.stderr.write(`usage ${u.userCPUTime+u.systemCPUTime} ${u.maxRSS}`)})';
+const REPORT =
+  'data:text/javascript,process.on("exit",()=>{const u=process.resourceUsage();process.stderr.write(`usage ${u.userCPUTime+u.systemCPUTime} ${u.maxRSS}`)})';
 
 export function measureFiles(print: (line: string) => void): void {
   const folder = mkdtempSync(join(tmpdir(), 'whitewater-bench-'));
@@ -34,27 +35,44 @@ export function measureFiles(print: (line: string) => void): void {
   }
 }
 
-const FILES: readonly (readonly [what: string, write: (operations: number, add: (text: string) => void) => void, count: number])[] = [
+const FILES: readonly (readonly [
+  what: string,
+  write: (operations: number, add: (text: string) => void) => void,
+  count: number,
+])[] = [
   ['EDN, 1,000,000 operations on 100 registers', (count, add) => writeRegisters(count, 'edn', add), 1_000_000],
   ['JSON lines, 1,000,000 operations on 100 registers', (count, add) => writeRegisters(count, 'json', add), 1_000_000],
   ['EDN, 100,000 transactions of list-append', writeTransactions, 100_000],
 ];
 
 function measure(file: string): string {
-  const { stdout, stderr } = spawnSync(process.execPath, ['--import', REPORT, join('dist', 'cli', 'main.js'), 'check-history', file], { encoding: 'utf8' });
+  const { stdout, stderr } = spawnSync(
+    process.execPath,
+    ['--import', REPORT, join('dist', 'cli', 'main.js'), 'check-history', file],
+    { encoding: 'utf8' },
+  );
   const [, micros = '', kilobytes = ''] = /usage (\d+) (\d+)$/.exec(stderr) ?? [];
   return `${stdout.split(' ', 1).join()} ${(Number(micros) / 1e6).toFixed(1).padStart(5)} s ${(Number(kilobytes) / 1e6).toFixed(2)} GB`;
 }
 
 function writeRegisters(count: number, format: 'edn' | 'json', add: (text: string) => void): void {
-  const { operations, events } = longHistory(1, { operations: count, concurrency: 10, keys: 100, values: 0, openPpm: 0, wrong: 0 });
+  const { operations, events } = longHistory(1, {
+    operations: count,
+    concurrency: 10,
+    keys: 100,
+    values: 0,
+    openPpm: 0,
+    wrong: 0,
+  });
   let text = '';
   for (const [place, event] of events.entries()) {
     const { process, input, output } = at(operations, event < 0 ? ~event : event);
     const value = input.type === 'write' ? input.value : event < 0 ? output : null;
     const type = event < 0 ? 'ok' : 'invoke';
-    text += format === 'json' ? `${JSON.stringify({ process, type, operation: input.type, key: input.key, value, time: place * 1000 })}\n`
-      : `{:index ${place}, :time ${place * 1000}, :type :${type}, :process ${process}, :f :${input.type}, :value [${JSON.stringify(input.key)} ${value === null ? 'nil' : JSON.stringify(value)}]}\n`;
+    text +=
+      format === 'json'
+        ? `${JSON.stringify({ process, type, operation: input.type, key: input.key, value, time: place * 1000 })}\n`
+        : `{:index ${place}, :time ${place * 1000}, :type :${type}, :process ${process}, :f :${input.type}, :value [${JSON.stringify(input.key)} ${value === null ? 'nil' : JSON.stringify(value)}]}\n`;
     if (text.length < 1e7 && place < events.length - 1) continue;
     add(text);
     text = '';
@@ -66,7 +84,10 @@ function writeTransactions(count: number, add: (text: string) => void): void {
   const stream = new Stream('transactions');
   const lists = new Map<number, number[]>();
   const keys = Array.from({ length: 10 }, (_, key) => key);
-  const waiting = new Map<number, { readonly steps: readonly (readonly [key: number, value: number | null])[]; result: string | null }>();
+  const waiting = new Map<
+    number,
+    { readonly steps: readonly (readonly [key: number, value: number | null])[]; result: string | null }
+  >();
   let started = 0;
   let text = '';
   while (started < count || waiting.size > 0) {
@@ -85,13 +106,15 @@ function writeTransactions(count: number, add: (text: string) => void): void {
       waiting.set(process, { steps, result: null });
       text += `{:type :invoke, :f :txn, :process ${process}, :value [${steps.map(([key, value]) => (value === null ? `[:r ${key} nil]` : `[:append ${key} ${value}]`)).join(' ')}]}\n`;
     } else if (transaction.result === null) {
-      transaction.result = transaction.steps.map(([key, value]) => {
-        const list = lists.get(key) ?? [];
-        lists.set(key, list);
-        if (value === null) return `[:r ${key} [${list.join(' ')}]]`;
-        list.push(value);
-        return `[:append ${key} ${value}]`;
-      }).join(' ');
+      transaction.result = transaction.steps
+        .map(([key, value]) => {
+          const list = lists.get(key) ?? [];
+          lists.set(key, list);
+          if (value === null) return `[:r ${key} [${list.join(' ')}]]`;
+          list.push(value);
+          return `[:append ${key} ${value}]`;
+        })
+        .join(' ');
     } else {
       waiting.delete(process);
       text += `{:type :ok, :f :txn, :process ${process}, :value [${transaction.result}]}\n`;

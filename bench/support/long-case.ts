@@ -17,9 +17,10 @@ export function longCase(seed: number, events: number): Case {
   const rounds = Math.ceil(events / 500);
   const timed = plan.faults.filter((fault) => 'at' in fault);
   const storms = Math.min(rounds, Math.floor(MOST_FAULTS / timed.length));
-  const spacingUs = Math.floor(chaosUs * rounds / storms);
+  const spacingUs = Math.floor((chaosUs * rounds) / storms);
   const faults = Array.from({ length: storms }, (_, storm) =>
-    timed.map((fault) => ({ ...fault, at: fault.at + storm * spacingUs }))).flat();
+    timed.map((fault) => ({ ...fault, at: fault.at + storm * spacingUs })),
+  ).flat();
   const phases = { ...plan.phases, chaosUs: chaosUs * rounds };
   return { ...drawn, maxEvents: events, plan: { ...plan, faults, phases } };
 }

@@ -44,7 +44,9 @@ export class MeasuredVersion {
   constructor(folder: string, older: string) {
     const file = fileURLToPath(new URL('./version.js', import.meta.url));
     this.child = fork(file, [folder, older], { execArgv: ['--max-semi-space-size=128'] });
-    this.child.once('exit', (code) => { if (code !== 0) process.exit(1); });
+    this.child.once('exit', (code) => {
+      if (code !== 0) process.exit(1);
+    });
   }
 
   async warmUp(plans: Plans = 'own'): Promise<void> {
@@ -55,7 +57,7 @@ export class MeasuredVersion {
 
   async do(job: Job): Promise<Measured> {
     this.child.send(job);
-    const [measured] = await once(this.child, 'message') as [Measured];
+    const [measured] = (await once(this.child, 'message')) as [Measured];
     return measured;
   }
 

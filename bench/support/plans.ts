@@ -21,7 +21,8 @@ export function repeated(testCase: Case, times: number): Case {
   const { plan } = testCase;
   const { chaosUs } = plan.phases;
   const faults = plan.faults.flatMap((fault): Fault[] =>
-    ('at' in fault ? Array.from({ length: times }, (_, i) => ({ ...fault, at: fault.at + i * chaosUs })) : [fault]));
+    'at' in fault ? Array.from({ length: times }, (_, i) => ({ ...fault, at: fault.at + i * chaosUs })) : [fault],
+  );
   const phases = { ...plan.phases, chaosUs: times * chaosUs };
   return { ...testCase, maxEvents: times * testCase.maxEvents, plan: { ...plan, faults, phases } };
 }
@@ -42,18 +43,36 @@ export function calmCase(seconds: number, requestsPerSecond: number, snapshotEnt
       system: 'raft',
       nodes: [1, 2, 3, 4, 5],
       settings: {
-        electionTimeoutMinUs: 100_000, electionTimeoutMaxUs: 200_000, heartbeatUs: 50_000,
-        maxBatchEntries: 64, maxInFlight: 16, noOp: true, preVote: true, checkQuorum: true, snapshotEntries,
+        electionTimeoutMinUs: 100_000,
+        electionTimeoutMaxUs: 200_000,
+        heartbeatUs: 50_000,
+        maxBatchEntries: 64,
+        maxInFlight: 16,
+        noOp: true,
+        preVote: true,
+        checkQuorum: true,
+        snapshotEntries,
       },
       network: {
-        latency: millisecond, lossPpm: 0, duplicatePpm: 0, cutLossPpm: 0,
-        fifo: false, bandwidth: 0, held: false,
+        latency: millisecond,
+        lossPpm: 0,
+        duplicatePpm: 0,
+        cutLossPpm: 0,
+        fifo: false,
+        bandwidth: 0,
+        held: false,
       },
       disk: { sync: millisecond, tornPpm: 0 },
       clocks: { driftPpm: {} },
       workload: {
-        clients, loop: 'open', pace: { minUs: paceUs, medianUs: paceUs, tailPpm: 0, maxUs: paceUs },
-        timeoutUs: 400_000, attempts: 4, backoffUs: 10_000, retryUnknown: true, latency: millisecond,
+        clients,
+        loop: 'open',
+        pace: { minUs: paceUs, medianUs: paceUs, tailPpm: 0, maxUs: paceUs },
+        timeoutUs: 400_000,
+        attempts: 4,
+        backoffUs: 10_000,
+        retryUnknown: true,
+        latency: millisecond,
         mix: { keys: 10, readPpm: 500_000 },
       },
       faults: [],

@@ -26,7 +26,13 @@ export function withoutCheckers(testCase: Case): () => number {
 /** Returns the number of messages that a case sends, and the average length of its event queue. */
 export function countCase(testCase: Case): { readonly messages: number; readonly meanDepth: number } {
   let messages = 0;
-  const simulator = simulatorOf(testCase, () => [{ sent: () => { messages++; } }]);
+  const simulator = simulatorOf(testCase, () => [
+    {
+      sent: () => {
+        messages++;
+      },
+    },
+  ]);
   let depths = 0;
   let turns = 0;
   drive(simulator, raftSystem.protocol, Infinity, () => {

@@ -29,14 +29,27 @@ process.on('message', (job: Job) => process.send?.(resultOf(job)));
 
 function resultOf(job: Job): Measured {
   switch (job.type) {
-    case 'mutants': return { mutants: version.raftSystem.mutants.map(({ id }) => id), events: 0, seconds: 0, isFound: false };
-    case 'search': return search(job);
-    case 'run': return runAll(job);
+    case 'mutants':
+      return { mutants: version.raftSystem.mutants.map(({ id }) => id), events: 0, seconds: 0, isFound: false };
+    case 'search':
+      return search(job);
+    case 'run':
+      return runAll(job);
     case 'checked': {
       const answers = Array.from({ length: job.seeds }, () => ({ decisions: [], members: [] }));
-      return { ...runFive(job.from, answers.map((each) => recording(version.raftSystem, each))), answers };
+      return {
+        ...runFive(
+          job.from,
+          answers.map((each) => recording(version.raftSystem, each)),
+        ),
+        answers,
+      };
     }
-    case 'bare': return runFive(job.from, job.answers.map((each) => repeating(version.raftSystem, each)));
+    case 'bare':
+      return runFive(
+        job.from,
+        job.answers.map((each) => repeating(version.raftSystem, each)),
+      );
   }
 }
 
@@ -48,7 +61,8 @@ function search({ mutant, from, seeds }: Job & { readonly type: 'search' }): Mea
   for (let seed = from; seed < from + seeds; seed++) {
     const outcome = version.run(draw(version, seed, name, mutant), version.raftSystem);
     events += outcome.events;
-    if (outcome.violations.some((violation) => violation.class !== 'rule')) return { events, seconds: secondsSince(), isFound: true };
+    if (outcome.violations.some((violation) => violation.class !== 'rule'))
+      return { events, seconds: secondsSince(), isFound: true };
   }
   return { events, seconds: secondsSince(), isFound: false };
 }
@@ -63,14 +77,19 @@ function runAll({ from, seeds, plans }: Job & { readonly type: 'run' }): Measure
 /** Runs one seed with five nodes on each of these systems. */
 function runFive(from: number, systems: readonly System[]): Measured {
   const { drawCase, raftSystem, run } = version;
-  const cases = systems.map((_, i) => drawCase(raftSystem, at(raftSystem.profiles, 0), from + i, 'outcome', { nodes: 5 }));
+  const cases = systems.map((_, i) =>
+    drawCase(raftSystem, at(raftSystem.profiles, 0), from + i, 'outcome', { nodes: 5 }),
+  );
   const secondsSince = stopwatch(elapsedSeconds);
   const events = cases.reduce((sum, testCase, i) => sum + run(testCase, at(systems, i)).events, 0);
   return { events, seconds: secondsSince(), isFound: false };
 }
 
 function draw({ drawCase, raftSystem }: Version, seed: number, name?: string, mutant?: string): Case {
-  const profile = present(raftSystem.profiles.find((each) => name === undefined || each.name === name), 'a profile');
+  const profile = present(
+    raftSystem.profiles.find((each) => name === undefined || each.name === name),
+    'a profile',
+  );
   return drawCase(raftSystem, profile, seed, 'outcome', mutant === undefined ? {} : { mutant });
 }
 
@@ -94,6 +113,8 @@ function elapsedSeconds(): number {
 async function load(from: string): Promise<Version> {
   const runs = existsSync(join(from, 'run', 'run.js')) ? 'run' : 'fuzz';
   const files = [join(runs, 'swarm.js'), 'index.js'];
-  const modules = await Promise.all(files.map((file) => import(pathToFileURL(join(from, file)).href) as Promise<object>));
+  const modules = await Promise.all(
+    files.map((file) => import(pathToFileURL(join(from, file)).href) as Promise<object>),
+  );
   return Object.assign({}, ...modules) as Version;
 }

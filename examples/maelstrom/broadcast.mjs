@@ -7,7 +7,9 @@ let id = '';
 let neighbours = [];
 const messages = new Set();
 
-const send = (dest, body) => { console.log(JSON.stringify({ src: id, dest, body })); };
+const send = (dest, body) => {
+  console.log(JSON.stringify({ src: id, dest, body }));
+};
 
 function spread(message, from) {
   for (const neighbour of neighbours) if (neighbour !== from) send(neighbour, { type: 'forward', message });
@@ -15,7 +17,9 @@ function spread(message, from) {
 
 createInterface({ input: process.stdin }).on('line', (line) => {
   const { src, body } = JSON.parse(line);
-  const reply = (rest) => { send(src, { type: `${body.type}_ok`, in_reply_to: body.msg_id, ...rest }); };
+  const reply = (rest) => {
+    send(src, { type: `${body.type}_ok`, in_reply_to: body.msg_id, ...rest });
+  };
   switch (body.type) {
     case 'init':
       id = body.node_id;
@@ -30,8 +34,8 @@ createInterface({ input: process.stdin }).on('line', (line) => {
       break;
     case 'broadcast':
       reply();
-      // It is new here, so the neighbours need it too.
-      // falls through
+    // It is new here, so the neighbours need it too.
+    // falls through
     case 'forward':
       if (messages.has(body.message)) break;
       messages.add(body.message);

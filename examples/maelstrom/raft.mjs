@@ -16,7 +16,12 @@ let votedFor = null;
 /** Indexes start at 1, so the first entry is only a placeholder. */
 const log = [{ term: 0 }];
 
-const changes = existsSync(FILE) ? readFileSync(FILE, 'utf8').split('\n').slice(0, -1).map((line) => JSON.parse(line)) : [];
+const changes = existsSync(FILE)
+  ? readFileSync(FILE, 'utf8')
+      .split('\n')
+      .slice(0, -1)
+      .map((line) => JSON.parse(line))
+  : [];
 for (const change of changes) {
   if (change.term !== undefined) ({ term, votedFor } = change);
   if (change.entries !== undefined) log.splice(change.from, log.length, ...change.entries);
@@ -40,14 +45,21 @@ const waiting = new Map();
 const store = new Map();
 let timer;
 
-const send = (dest, body) => { console.log(JSON.stringify({ src: id, dest, body })); };
-const reply = ({ src, body }, answer) => { send(src, { in_reply_to: body.msg_id, ...answer }); };
+const send = (dest, body) => {
+  console.log(JSON.stringify({ src: id, dest, body }));
+};
+const reply = ({ src, body }, answer) => {
+  send(src, { in_reply_to: body.msg_id, ...answer });
+};
 const isMajority = (count) => count > (others.length + 1) / 2;
 
 /** Until it is called again. */
 function resetTimer() {
   clearTimeout(timer);
-  timer = role === 'leader' ? setTimeout(sendEntries, HEARTBEAT_MS) : setTimeout(campaign, HEARTBEAT_MS * (4 + 4 * Math.random()));
+  timer =
+    role === 'leader'
+      ? setTimeout(sendEntries, HEARTBEAT_MS)
+      : setTimeout(campaign, HEARTBEAT_MS * (4 + 4 * Math.random()));
 }
 
 function enterTerm(newTerm, vote) {
@@ -76,7 +88,8 @@ function campaign() {
 function askForVotes(wanted) {
   if (role !== 'candidate' || term !== wanted) return;
   for (const other of others) {
-    if (!votes.has(other)) send(other, { type: 'request_vote', term, last: log.length - 1, last_term: log.at(-1).term });
+    if (!votes.has(other))
+      send(other, { type: 'request_vote', term, last: log.length - 1, last_term: log.at(-1).term });
   }
   setTimeout(askForVotes, HEARTBEAT_MS, wanted);
 }
@@ -127,7 +140,8 @@ function apply() {
 function execute({ type, key, value, from, to }) {
   if (type !== 'write' && !store.has(key)) return { type: 'error', code: 20, text: 'no such key' };
   if (type === 'read') return { type: 'read_ok', value: store.get(key) };
-  if (type === 'cas' && store.get(key) !== from) return { type: 'error', code: 22, text: `the value is ${store.get(key)}` };
+  if (type === 'cas' && store.get(key) !== from)
+    return { type: 'error', code: 22, text: `the value is ${store.get(key)}` };
   store.set(key, type === 'cas' ? to : value);
   return { type: `${type}_ok` };
 }
@@ -141,7 +155,8 @@ const handlers = {
   },
   request_vote({ src, body }) {
     if (body.term > term) follow(body.term);
-    const isUpToDate = body.last_term > log.at(-1).term || (body.last_term === log.at(-1).term && body.last >= log.length - 1);
+    const isUpToDate =
+      body.last_term > log.at(-1).term || (body.last_term === log.at(-1).term && body.last >= log.length - 1);
     const granted = body.term === term && isUpToDate && (votedFor === null || votedFor === src);
     if (granted) resetTimer();
     send(src, { type: 'vote', term, granted });

@@ -4,9 +4,7 @@
  */
 
 /** Throws if `condition` is false. The message ends with `values`, which are formatted only in this case. */
-export function assert(
-  condition: boolean, message: string, ...values: readonly unknown[]
-): asserts condition {
+export function assert(condition: boolean, message: string, ...values: readonly unknown[]): asserts condition {
   if (!condition) throw new AssertionError(message, values);
 }
 

@@ -6,5 +6,7 @@ export function canonicalJson(value: unknown): string {
 }
 
 function sorted(_name: string, value: unknown): unknown {
-  return isPlain(value) ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1))) : value;
+  return isPlain(value)
+    ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)))
+    : value;
 }

@@ -18,7 +18,7 @@ export class Digest implements Sink {
     const b = Math.imul(this.b + value, 0x85ebca6b);
     // Both steps are reversible. Two digests that differ therefore stay different while they receive equal
     // words.
-    this.a = ((a << 15) | (a >>> 17)) + b | 0;
+    this.a = (((a << 15) | (a >>> 17)) + b) | 0;
     this.b = ((b << 13) | (b >>> 19)) ^ this.a;
   }
 
@@ -70,13 +70,13 @@ export function hashText(text: string): number {
 
 /** Returns a 32-bit hash of two 32-bit words. Their order matters. */
 export function hashWords(first: number, second: number): number {
-  const mixed = Math.imul(first ^ 0x2545f491, 0xcc9e2d51) + Math.imul(second ^ 0x5bd1e995, 0x1b873593) | 0;
+  const mixed = (Math.imul(first ^ 0x2545f491, 0xcc9e2d51) + Math.imul(second ^ 0x5bd1e995, 0x1b873593)) | 0;
   return finish(mixed ^ (mixed >>> 15));
 }
 
 /** Combines four words into one. If exactly one of them differs, so does the result. Faster than a hash, but not as well mixed. */
 export function combined(first: number, second: number, third: number, fourth: number): number {
-  return Math.imul(first, 0x9e3779b1) + Math.imul(second, 0x85ebca77) + Math.imul(third, 0xc2b2ae3d) + fourth | 0;
+  return (Math.imul(first, 0x9e3779b1) + Math.imul(second, 0x85ebca77) + Math.imul(third, 0xc2b2ae3d) + fourth) | 0;
 }
 
 /** The finaliser of MurmurHash3: every bit of the input affects every bit of the output. */

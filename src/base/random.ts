@@ -52,7 +52,7 @@ export class Stream {
     this.middle = this.newest;
     this.newest = word;
     this.carry = (product * UNIT) | 0;
-    this.drawn = Math.imul(this.drawn, 31) + word | 0;
+    this.drawn = (Math.imul(this.drawn, 31) + word) | 0;
     return word;
   }
 
@@ -94,7 +94,7 @@ export function scale(word: number, min: number, max: number): number {
 
 /** Whether a random word stands for an event with a probability of `ppm` parts per million. */
 export function happens(word: number, ppm: number): boolean {
-  return (word >>> 0) < threshold(ppm);
+  return word >>> 0 < threshold(ppm);
 }
 
 /**

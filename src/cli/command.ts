@@ -20,8 +20,9 @@ export interface Command {
 
 type Positionals = Record<string, PositionalOptions>;
 type Named = Record<string, Options>;
-type ArgumentsOf<Placed extends Positionals, Given extends Named> =
-  ArgumentsCamelCase<InferredOptionTypes<Placed & Given>>;
+type ArgumentsOf<Placed extends Positionals, Given extends Named> = ArgumentsCamelCase<
+  InferredOptionTypes<Placed & Given>
+>;
 
 interface Definition<Placed extends Positionals, Given extends Named> {
   /** The arguments that are not options. */
@@ -33,9 +34,12 @@ interface Definition<Placed extends Positionals, Given extends Named> {
 }
 
 /** The argument `case` must be an existing file, but an option `case` names a file to write. */
-export function defineCommand<const Placed extends Positionals, const Given extends Named>(
-  { positionals, options, help = (parser) => parser, run }: Definition<Placed, Given>,
-): Command {
+export function defineCommand<const Placed extends Positionals, const Given extends Named>({
+  positionals,
+  options,
+  help = (parser) => parser,
+  run,
+}: Definition<Placed, Given>): Command {
   const aliases = Object.values(options).flatMap(({ alias }) => alias ?? []);
   const build = (parser: Argv): void => {
     for (const [name, positional] of Object.entries(positionals)) parser.positional(name, positional);

@@ -22,7 +22,15 @@ const COMPLETION_HELP = 'Print a completion script for your shell';
 const DEFAULT_COMMAND = 'campaign';
 const EVERYWHERE = ['help', 'version'];
 /** Options and arguments that can have several values. yargs treats positional arguments as options too. */
-const LISTS: ReadonlySet<string> = new Set(['--id', '--which', '--file', '--parts', '--reporter', '--reporter-file', '--set']);
+const LISTS: ReadonlySet<string> = new Set([
+  '--id',
+  '--which',
+  '--file',
+  '--parts',
+  '--reporter',
+  '--reporter-file',
+  '--set',
+]);
 
 /** Executes the command line and returns the exit code. */
 export async function main(argv: readonly string[]): Promise<number> {
@@ -37,7 +45,9 @@ export async function main(argv: readonly string[]): Promise<number> {
       process.stderr.write(`whitewater: ${error.message}\n`);
       return error.exitCode;
     }
-    process.stderr.write(`whitewater: this is a bug in whitewater: ${error instanceof Error ? error.stack ?? error.message : String(error)}\n`);
+    process.stderr.write(
+      `whitewater: this is a bug in whitewater: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`,
+    );
     return EXIT.failure;
   }
 }
@@ -61,9 +71,16 @@ interface Call {
 function callOf(argv: readonly string[]): Call {
   const [first = '', second = ''] = argv;
   const entry = COMMANDS.get(first);
-  if (entry === undefined) return { words: [DEFAULT_COMMAND], entry: present(COMMANDS.get(DEFAULT_COMMAND), 'the default command'), rest: argv };
+  if (entry === undefined)
+    return {
+      words: [DEFAULT_COMMAND],
+      entry: present(COMMANDS.get(DEFAULT_COMMAND), 'the default command'),
+      rest: argv,
+    };
   const action = entry.actions?.get(second);
-  return action === undefined ? { words: [first], entry, rest: argv.slice(1) } : { words: [first, second], entry: action, rest: argv.slice(2) };
+  return action === undefined
+    ? { words: [first], entry, rest: argv.slice(1) }
+    : { words: [first, second], entry: action, rest: argv.slice(2) };
 }
 
 /**
@@ -71,7 +88,12 @@ function callOf(argv: readonly string[]): Call {
  * name of the command. If yargs knew all commands, it would format the help text of each one before running
  * any, which takes longer than everything else that it does.
  */
-function commandParser(words: readonly string[], { command, describe }: Entry, { options, addTo }: Command, rest: readonly string[]): Argv {
+function commandParser(
+  words: readonly string[],
+  { command, describe }: Entry,
+  { options, addTo }: Command,
+  rest: readonly string[],
+): Argv {
   const parser = yargs([...rest]).scriptName([programName(), ...words].join(' '));
   return addTo(withDefaults(parser, words, options, rest), { command: command.replace(/^\S+/, '$0'), describe });
 }
@@ -79,10 +101,15 @@ function commandParser(words: readonly string[], { command, describe }: Entry, {
 /** Returns a parser that only lists the names of all commands, or of those in a group. */
 function overviewParser(words: readonly string[], entries: ReadonlyMap<string, Entry>, rest: readonly string[]): Argv {
   const name = [programName(), ...words].join(' ');
-  const about = words.length > 0 ? '' : '\n\nTests Raft and other consensus protocols in a deterministic simulator that injects faults.\n'
-    + `Without a command, it runs a campaign for 30 seconds.\n\nOptions of a command: ${name} campaign --help`;
+  const about =
+    words.length > 0
+      ? ''
+      : '\n\nTests Raft and other consensus protocols in a deterministic simulator that injects faults.\n' +
+        `Without a command, it runs a campaign for 30 seconds.\n\nOptions of a command: ${name} campaign --help`;
   // Leave out the name of the program in the list of commands, because it can be long.
-  const parser = yargs([...rest]).scriptName('').usage(`${name} <command>${about}`)
+  const parser = yargs([...rest])
+    .scriptName('')
+    .usage(`${name} <command>${about}`)
     .demandCommand(1, `${words.join(' ')} needs an action: ${[...entries.keys()].join(' or ')}`);
   for (const { command, describe } of entries.values()) parser.command(command, describe);
   if (words.length === 0) parser.command(COMPLETION, COMPLETION_HELP);
@@ -91,27 +118,42 @@ function overviewParser(words: readonly string[], entries: ReadonlyMap<string, E
 
 /** Answers a shell that completes a command line. Loads only the options of the typed command. */
 async function completionParser(argv: readonly string[]): Promise<Argv> {
-  const { words: [typed] } = callOf(argv.slice(2));
-  const parser = yargs([...argv]).scriptName(programName()).completion(COMPLETION, COMPLETION_HELP);
+  const {
+    words: [typed],
+  } = callOf(argv.slice(2));
+  const parser = yargs([...argv])
+    .scriptName(programName())
+    .completion(COMPLETION, COMPLETION_HELP);
   for (const [name, entry] of COMMANDS) {
     const { command, describe, actions } = entry;
     if (name !== typed) parser.command(command, describe);
     else if (actions === undefined) (await entry.load()).addTo(parser, entry);
     else {
-      const loaded = await Promise.all([...actions.values()].map(async (action) => ({ action, command: await action.load() })));
-      parser.command(command, describe, (inner) => loaded.reduce((all, each) => each.command.addTo(all, each.action), inner));
+      const loaded = await Promise.all(
+        [...actions.values()].map(async (action) => ({ action, command: await action.load() })),
+      );
+      parser.command(command, describe, (inner) =>
+        loaded.reduce((all, each) => each.command.addTo(all, each.action), inner),
+      );
     }
   }
   return parser;
 }
 
-function withDefaults(parser: Argv, words: readonly string[], options: readonly string[], rest: readonly string[]): Argv {
+function withDefaults(
+  parser: Argv,
+  words: readonly string[],
+  options: readonly string[],
+  rest: readonly string[],
+): Argv {
   return parser
     .parserConfiguration({ 'parse-positional-numbers': false, 'boolean-negation': false })
     .version(programVersion)
     .alias({ help: 'h', version: 'v' })
-    .epilogue('Exit codes: 0 passed, 1 violation found (or a mutant survived), 2 wrong usage or bad input,\n'
-      + '3 nondeterministic run, 4 internal or I/O error, 5 undecided (a limit was reached), 130 interrupted.')
+    .epilogue(
+      'Exit codes: 0 passed, 1 violation found (or a mutant survived), 2 wrong usage or bad input,\n' +
+        '3 nondeterministic run, 4 internal or I/O error, 5 undecided (a limit was reached), 130 interrupted.',
+    )
     .wrap(process.stdout.isTTY ? Math.min(120, process.stdout.columns) : 120)
     .strict()
     .exitProcess(false)
@@ -135,10 +177,15 @@ function refuseUnknownCommand(argv: readonly string[]): void {
   if (first === undefined || first.startsWith('-') || first === COMPLETION) return;
   const entry = COMMANDS.get(first);
   if (entry === undefined) {
-    throw usageError(`there is no command ${printable(first)}; ${suggestion(first, [...COMMANDS.keys(), COMPLETION])}\n${seeHelp([])}`);
+    throw usageError(
+      `there is no command ${printable(first)}; ${suggestion(first, [...COMMANDS.keys(), COMPLETION])}\n${seeHelp([])}`,
+    );
   }
-  if (entry.actions === undefined || second === undefined || second.startsWith('-') || entry.actions.has(second)) return;
-  throw usageError(`${first} has no action ${printable(second)}; ${suggestion(second, [...entry.actions.keys()])}\n${seeHelp([first])}`);
+  if (entry.actions === undefined || second === undefined || second.startsWith('-') || entry.actions.has(second))
+    return;
+  throw usageError(
+    `${first} has no action ${printable(second)}; ${suggestion(second, [...entry.actions.keys()])}\n${seeHelp([first])}`,
+  );
 }
 
 function camelCase(name: string): string {
@@ -148,8 +195,10 @@ function camelCase(name: string): string {
 /** Throws if an option is repeated. yargs would combine the values to a list. */
 function refuseRepeated(argv: readonly string[]): void {
   const end = argv.indexOf('--');
-  const options = argv.slice(0, end < 0 ? argv.length : end)
-    .filter((word) => /^--\w/.test(word)).map((word) => word.split('=', 1).join(''));
+  const options = argv
+    .slice(0, end < 0 ? argv.length : end)
+    .filter((word) => /^--\w/.test(word))
+    .map((word) => word.split('=', 1).join(''));
   const repeated = options.find((option, i) => options.indexOf(option) < i && !LISTS.has(option));
   if (repeated !== undefined) throw usageError(`${repeated} is given more than once`);
 }
@@ -172,17 +221,23 @@ function explained(message: string, argv: readonly string[], command: string, op
   const known = [...options, ...EVERYWHERE].map((option) => `--${option}`);
   // yargs reports an unknown option with a dash twice: as it was typed, and in camel case.
   const isTwin = (name: string): boolean => names.some((other) => other !== name && camelCase(other) === name);
-  return names.filter((name) => !isTwin(name)).map((name) => {
-    const typed = argv.find((word) => word.replace(/^-+/, '').split('=', 1)[0] === name) ?? name;
-    const option = typed.split('=', 1).join('');
-    return typed.startsWith('-') ? `${command} has no option ${printable(option)}; ${suggestion(option, known)}`
-      : `${command} takes no argument ${printable(typed)}`;
-  }).join('\n');
+  return names
+    .filter((name) => !isTwin(name))
+    .map((name) => {
+      const typed = argv.find((word) => word.replace(/^-+/, '').split('=', 1)[0] === name) ?? name;
+      const option = typed.split('=', 1).join('');
+      return typed.startsWith('-')
+        ? `${command} has no option ${printable(option)}; ${suggestion(option, known)}`
+        : `${command} takes no argument ${printable(typed)}`;
+    })
+    .join('\n');
 }
 
 function withoutYargsWords(message: string, command: string): string {
   const option = /^Not enough arguments following: (.*)$/s.exec(message)?.[1];
   if (option !== undefined) return `--${option} needs a value`;
   const [, found, needed] = /^Not enough non-option arguments: got (\d+), need at least (\d+)$/.exec(message) ?? [];
-  return needed === undefined ? message : `${command} needs ${needed} argument${needed === '1' ? '' : 's'}; found ${found ?? ''}`;
+  return needed === undefined
+    ? message
+    : `${command} needs ${needed} argument${needed === '1' ? '' : 's'}; found ${found ?? ''}`;
 }

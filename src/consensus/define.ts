@@ -16,8 +16,10 @@ import { changesOf } from './describe/changes.ts';
 import { picturesOf } from './describe/pictures.ts';
 
 /** A system without the parts that follow from `contract`. */
-export interface ConsensusSystem<V extends Vocabulary>
-  extends Omit<System<V>, 'inspect' | 'checkers' | 'cover' | 'pictures' | 'watchClients' | 'narrate'> {
+export interface ConsensusSystem<V extends Vocabulary> extends Omit<
+  System<V>,
+  'inspect' | 'checkers' | 'cover' | 'pictures' | 'watchClients' | 'narrate'
+> {
   readonly contract: NodeContract<V>;
   /** How fast the nodes react to the failure of a leader. */
   timing(settings: V['settings']): Timing;
@@ -52,21 +54,32 @@ export function defineConsensusSystem<V extends Vocabulary>(definition: Consensu
 }
 
 /** Log lines have no causes and cause nothing. */
-function withLog<V extends Vocabulary>(teller: ChangeTeller, logged: (state: V['state']) => readonly string[]): ChangeTeller<V> {
+function withLog<V extends Vocabulary>(
+  teller: ChangeTeller,
+  logged: (state: V['state']) => readonly string[],
+): ChangeTeller<V> {
   return {
     tell: (node, state, event) => [
-      ...teller.tell(node, state, event), ...logged(state).map((line) => ({ text: `logs "${printable(line)}"`, sets: [], needs: [], heard: [] })),
+      ...teller.tell(node, state, event),
+      ...logged(state).map((line) => ({ text: `logs "${printable(line)}"`, sets: [], needs: [], heard: [] })),
     ],
   };
 }
 
 function inspected(
-  { observer, violations, unknowns, goals, measures, listen }: ConsensusInspection, system: Pick<ConsensusSystem<Vocabulary>, 'canReach'>,
+  { observer, violations, unknowns, goals, measures, listen }: ConsensusInspection,
+  system: Pick<ConsensusSystem<Vocabulary>, 'canReach'>,
 ): Inspection {
   return {
-    observer, violations, unknowns, measures, listen,
-    goals: system.canReach === undefined ? goals
-      : () => Object.fromEntries(Object.entries(goals()).filter(([goal]) => system.canReach?.(goal))),
+    observer,
+    violations,
+    unknowns,
+    measures,
+    listen,
+    goals:
+      system.canReach === undefined
+        ? goals
+        : () => Object.fromEntries(Object.entries(goals()).filter(([goal]) => system.canReach?.(goal))),
   };
 }
 

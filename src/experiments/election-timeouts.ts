@@ -30,7 +30,12 @@ export const CONFIDENCE = 0.99;
 /** The quantile of the normal distribution for this confidence. */
 const Z = 2.575829;
 
-const FIGURES = [['p50', 500], ['p90', 900], ['p99', 990], ['max', 1000]] as const;
+const FIGURES = [
+  ['p50', 500],
+  ['p90', 900],
+  ['p99', 990],
+  ['max', 1000],
+] as const;
 export type FigureName = (typeof FIGURES)[number][0] | 'mean';
 
 /** One figure and the paper's value for it, in milliseconds. */
@@ -82,18 +87,20 @@ export interface ElectionTimeoutsResult {
 export function electionTimeouts(trials: number, from: number): Experiment<ElectionTimeoutsResult> {
   const counts = FIGURE_16.map((row) => Math.max(1, Math.round((trials * row.trials) / 1000)));
   return {
-    trials: FIGURE_16.flatMap((row, i) =>
-      Array.from({ length: at(counts, i) }, (_, n) => trialOf(row, from + n))),
+    trials: FIGURE_16.flatMap((row, i) => Array.from({ length: at(counts, i) }, (_, n) => trialOf(row, from + n))),
     fold(all) {
       const samples = samplesOf(all, 'failover');
       const starts = counts.map((_, i) => counts.slice(0, i).reduce((sum, count) => sum + count, 0));
       const { oneWay, sync, timerLateUs } = LOGCABIN;
       return {
-        experiment: 'election-timeouts', nodes: NODES, shortLogs: SHORT_LOGS,
-        oneWayUs: [oneWay.minUs, oneWay.maxUs], sync, timerLateUs,
+        experiment: 'election-timeouts',
+        nodes: NODES,
+        shortLogs: SHORT_LOGS,
+        oneWayUs: [oneWay.minUs, oneWay.maxUs],
+        sync,
+        timerLateUs,
         broadcastMs: tenths(meanOf(samples.flatMap(({ broadcastUs }) => broadcastUs ?? [])) / 1000),
-        rows: FIGURE_16.map((row, i) =>
-          rowOf(row, samples.slice(at(starts, i), at(starts, i) + at(counts, i)))),
+        rows: FIGURE_16.map((row, i) => rowOf(row, samples.slice(at(starts, i), at(starts, i) + at(counts, i)))),
         events: samples.reduce((sum, { events }) => sum + events, 0),
       };
     },
@@ -103,11 +110,17 @@ export function electionTimeouts(trials: number, from: number): Experiment<Elect
 function trialOf({ name, electionMinMs, electionMaxMs }: PaperRow, seed: number): FailoverTrial {
   const electionTimeoutMinUs = 1000 * electionMinMs;
   return {
-    type: 'failover', seed: `figure-16/${name}/${seed}`, shortLogs: SHORT_LOGS,
+    type: 'failover',
+    seed: `figure-16/${name}/${seed}`,
+    shortLogs: SHORT_LOGS,
     world: {
-      nodes: NODES, heartbeatUs: electionTimeoutMinUs / 2, electionTimeoutMinUs,
-      electionTimeoutMaxUs: 1000 * electionMaxMs + LOGCABIN.timerLateUs, oneWay: LOGCABIN.oneWay,
-      sync: LOGCABIN.sync, lossPpm: 0,
+      nodes: NODES,
+      heartbeatUs: electionTimeoutMinUs / 2,
+      electionTimeoutMinUs,
+      electionTimeoutMaxUs: 1000 * electionMaxMs + LOGCABIN.timerLateUs,
+      oneWay: LOGCABIN.oneWay,
+      sync: LOGCABIN.sync,
+      lossPpm: 0,
     },
   };
 }
@@ -116,8 +129,12 @@ function rowOf(paper: PaperRow, samples: readonly FailoverSample[]): ElectionTim
   const sorted = ascending(samples.flatMap(({ leaderlessUs }) => leaderlessUs ?? [])).map((us) => us / 1000);
   const compared = sorted.length === 0 ? [] : compare(paper, sorted);
   return {
-    name: paper.name, plot: paper.plot, trials: samples.length, paperTrials: paper.trials,
-    unfinished: samples.length - sorted.length, compared,
+    name: paper.name,
+    plot: paper.plot,
+    trials: samples.length,
+    paperTrials: paper.trials,
+    unfinished: samples.length - sorted.length,
+    compared,
     within: compared.length > 0 && compared.every(({ within }) => within),
     terms: tenths(meanOf(samples.map(({ terms }) => terms))),
     cumulative: cumulative(sorted),
@@ -134,15 +151,21 @@ export function compare(paper: PaperRow, sorted: readonly number[]): readonly Co
   return [...percentiles, compareMean(paper, sorted)];
 }
 
-function comparePercentile(figure: FigureName, permille: number,
-  paper: { readonly paperMs: number; readonly paperTrials: number }, sorted: readonly number[]): Compared {
+function comparePercentile(
+  figure: FigureName,
+  permille: number,
+  paper: { readonly paperMs: number; readonly paperTrials: number },
+  sorted: readonly number[],
+): Compared {
   const { paperMs, paperTrials } = paper;
   const { low, high } = ranksBelow(sorted.length, paperTrials, rankOf(permille, paperTrials), CONFIDENCE);
   // The paper gives whole milliseconds, so its exact value can be up to 0.5 ms lower or higher.
   const below = sorted.filter((ms) => ms < paperMs - 0.5).length;
   const notAbove = sorted.filter((ms) => ms < paperMs + 0.5).length;
   return {
-    figure, ms: tenths(percentile(sorted, permille)), paperMs,
+    figure,
+    ms: tenths(percentile(sorted, permille)),
+    paperMs,
     lowMs: low === 0 ? 0 : tenths(at(sorted, low - 1)),
     highMs: high >= sorted.length ? null : tenths(at(sorted, high)),
     within: notAbove >= low && below <= high,
@@ -154,7 +177,11 @@ function compareMean({ mean: paperMs, trials }: PaperRow, sorted: readonly numbe
   const ms = meanOf(sorted);
   const reach = Z * deviationOf(sorted) * Math.sqrt(1 / sorted.length + 1 / trials);
   return {
-    figure: 'mean', ms: tenths(ms), paperMs, lowMs: tenths(Math.max(0, ms - reach)), highMs: tenths(ms + reach),
+    figure: 'mean',
+    ms: tenths(ms),
+    paperMs,
+    lowMs: tenths(Math.max(0, ms - reach)),
+    highMs: tenths(ms + reach),
     within: Math.abs(ms - paperMs) <= reach + 0.5,
   };
 }

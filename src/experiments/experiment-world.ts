@@ -8,8 +8,10 @@ import type { Case } from '../run/cases/case-type.ts';
 import { caseOf } from '../run/plans/swarm.ts';
 import { defaultSettings, type RaftSettings } from '../consensus/log/settings.ts';
 
-export interface ExperimentWorld
-  extends Pick<RaftSettings, 'heartbeatUs' | 'electionTimeoutMinUs' | 'electionTimeoutMaxUs'> {
+export interface ExperimentWorld extends Pick<
+  RaftSettings,
+  'heartbeatUs' | 'electionTimeoutMinUs' | 'electionTimeoutMaxUs'
+> {
   readonly nodes: number;
   /** The latency of a message from one node to another. */
   readonly oneWay: Latency;
@@ -18,30 +20,48 @@ export interface ExperimentWorld
 }
 
 /** The Raft settings that experiments can change. */
-export type Extensions = Partial<Pick<RaftSettings, 'noOp' | 'preVote' | 'checkQuorum' | 'leaseReads' | 'maxClockDriftPpm'>>;
+export type Extensions = Partial<
+  Pick<RaftSettings, 'noOp' | 'preVote' | 'checkQuorum' | 'leaseReads' | 'maxClockDriftPpm'>
+>;
 
 /** Creates a case without a fixed end. The caller of the simulator decides when the run ends. */
-export function endlessCase(world: ExperimentWorld, seed: string, workload: WorkloadSettings,
-  extensions: Extensions = {}): Case {
+export function endlessCase(
+  world: ExperimentWorld,
+  seed: string,
+  workload: WorkloadSettings,
+  extensions: Extensions = {},
+): Case {
   const { heartbeatUs, electionTimeoutMinUs, electionTimeoutMaxUs, oneWay, sync, lossPpm } = world;
   const settings: RaftSettings = {
-    ...defaultSettings, heartbeatUs, electionTimeoutMinUs, electionTimeoutMaxUs, ...extensions,
+    ...defaultSettings,
+    heartbeatUs,
+    electionTimeoutMinUs,
+    electionTimeoutMaxUs,
+    ...extensions,
   };
-  const testCase = caseOf({
-    seed,
-    system: 'raft',
-    nodes: nodesOf(world),
-    settings: { ...settings },
-    network: {
-      latency: oneWay, lossPpm, duplicatePpm: 0, cutLossPpm: 1_000_000, fifo: false, bandwidth: 0,
-      held: false,
+  const testCase = caseOf(
+    {
+      seed,
+      system: 'raft',
+      nodes: nodesOf(world),
+      settings: { ...settings },
+      network: {
+        latency: oneWay,
+        lossPpm,
+        duplicatePpm: 0,
+        cutLossPpm: 1_000_000,
+        fifo: false,
+        bandwidth: 0,
+        held: false,
+      },
+      disk: { sync, tornPpm: 0 },
+      clocks: { driftPpm: {} },
+      workload,
+      faults: [],
+      phases: { chaosUs: Infinity, calmUs: 0 },
     },
-    disk: { sync, tornPpm: 0 },
-    clocks: { driftPpm: {} },
-    workload,
-    faults: [],
-    phases: { chaosUs: Infinity, calmUs: 0 },
-  }, 'end');
+    'end',
+  );
   return { ...testCase, maxEvents: MOST_EVENTS };
 }
 

@@ -52,8 +52,16 @@ function staged(lab: Lab, world: ExperimentWorld, shortLogs: number, luck: Strea
     lab.act({ type: 'heal' });
     if (!lab.runUntil(() => isSettled(lab, world))) return null;
     const leader = present(lab.leader(), 'it is settled');
-    const { id, currentTerm, log: { lastIndex } } = leader;
-    const short = drawn(nodesOf(world).filter((node) => node !== id), shortLogs, luck);
+    const {
+      id,
+      currentTerm,
+      log: { lastIndex },
+    } = leader;
+    const short = drawn(
+      nodesOf(world).filter((node) => node !== id),
+      shortLogs,
+      luck,
+    );
     for (const node of short) {
       // The entry is lost on the way to this node. The reverse link is blocked too, so that no reply tells
       // the leader.
@@ -74,8 +82,11 @@ function isSettled(lab: Lab, world: ExperimentWorld): boolean {
   const leader = lab.leader();
   if (leader === undefined || lab.latestTerm() > leader.currentTerm) return false;
   const { lastIndex } = leader.log;
-  return leader.commitIndex === lastIndex && leader.progress.length === world.nodes - 1
-    && leader.progress.every(({ matchIndex, mode }) => matchIndex === lastIndex && mode === 'replicate');
+  return (
+    leader.commitIndex === lastIndex &&
+    leader.progress.length === world.nodes - 1 &&
+    leader.progress.every(({ matchIndex, mode }) => matchIndex === lastIndex && mode === 'replicate')
+  );
 }
 
 function drawn(nodes: readonly NodeId[], count: number, luck: Stream): readonly NodeId[] {

@@ -96,9 +96,10 @@ export class Lab {
    * Crashes a leader at the time `atUs`, waits for the next one, and ends the run. Returns how long this took,
    * and how many terms were started. The time is null if the maximum number of events was reached first.
    */
-  replace({ id, currentTerm }: RaftState, atUs: Micros): {
-    readonly leaderlessUs: Micros | null; readonly terms: number;
-  } {
+  replace(
+    { id, currentTerm }: RaftState,
+    atUs: Micros,
+  ): { readonly leaderlessUs: Micros | null; readonly terms: number } {
     this.act({ type: 'crash', node: id }, atUs);
     const isReplaced = this.runUntil(() => (this.leader()?.currentTerm ?? 0) > currentTerm);
     this.end();
@@ -118,8 +119,12 @@ export class Lab {
 
   private watch(): Observer<Raft> {
     return {
-      booted: (node, state) => { this.states.set(node, state); },
-      crashed: (node) => { this.states.delete(node); },
+      booted: (node, state) => {
+        this.states.set(node, state);
+      },
+      crashed: (node) => {
+        this.states.delete(node);
+      },
       stepped: (_node, event) => {
         if (event.type === 'message' && event.message.type === 'requestVoteReply') this.answers++;
       },

@@ -31,7 +31,23 @@ export const FIGURE_16: readonly PaperRow[] = [
   row('length', 100, 200, 1000, [120, 166, 277, 335, 126]),
 ];
 
-function row(plot: PaperRow['plot'], electionMinMs: number, electionMaxMs: number, trials: number,
-  [p50, p90, p99, max, mean]: readonly [number, number, number | null, number, number]): PaperRow {
-  return { name: `${electionMinMs}-${electionMaxMs}`, electionMinMs, electionMaxMs, trials, p50, p90, p99, max, mean, plot };
+function row(
+  plot: PaperRow['plot'],
+  electionMinMs: number,
+  electionMaxMs: number,
+  trials: number,
+  [p50, p90, p99, max, mean]: readonly [number, number, number | null, number, number],
+): PaperRow {
+  return {
+    name: `${electionMinMs}-${electionMaxMs}`,
+    electionMinMs,
+    electionMaxMs,
+    trials,
+    p50,
+    p90,
+    p99,
+    max,
+    mean,
+    plot,
+  };
 }

@@ -9,9 +9,7 @@ import type { WorkloadSettings } from '../kernel/plan.ts';
 import type { Micros, NodeId, RequestId } from '../protocol.ts';
 import type { ReadWay } from '../consensus/log/command.ts';
 import type { Raft } from '../systems/raft/node/state.ts';
-import {
-  endlessCase, type ExperimentWorld, type Extensions, NO_CLIENTS, uniform,
-} from './experiment-world.ts';
+import { endlessCase, type ExperimentWorld, type Extensions, NO_CLIENTS, uniform } from './experiment-world.ts';
 import { Lab } from './lab.ts';
 
 export type Way = 'log' | ReadWay;
@@ -56,10 +54,12 @@ const READER = 1;
 
 export function readCosts({ seed, way, world, reads }: ReadCostsTrial): ReadCostsSample {
   let costs: CostWatch | undefined;
-  const lab = new Lab(endlessCase(world, seed, readerAndWriter(way), way === 'lease' ? LEASES : {}), [(moment) => {
-    costs = new CostWatch(moment, way);
-    return costs.observer;
-  }]);
+  const lab = new Lab(endlessCase(world, seed, readerAndWriter(way), way === 'lease' ? LEASES : {}), [
+    (moment) => {
+      costs = new CostWatch(moment, way);
+      return costs.observer;
+    },
+  ]);
   assert(costs !== undefined, 'a lab makes its watchers at once');
   const watch: CostWatch = costs;
   lab.elect(LEADER);
@@ -128,7 +128,8 @@ class CostWatch {
 
   costs(): readonly ReadCost[] {
     return [...this.reads.values()].flatMap(({ answer, messages, allSyncs }) =>
-      (answer === null ? [] : [{ ...answer, messages, allSyncs }]));
+      answer === null ? [] : [{ ...answer, messages, allSyncs }],
+    );
   }
 
   private arrive(request: RequestId, command: Raft['command']): void {
@@ -142,7 +143,7 @@ class CostWatch {
 
   private note(kind: Link['kind'], isFirst: boolean): void {
     const { event, cause } = this.moment;
-    const request = isFirst ? 0 : this.links.get(cause)?.request ?? 0;
+    const request = isFirst ? 0 : (this.links.get(cause)?.request ?? 0);
     this.links.set(event, { cause, kind, request });
   }
 
@@ -155,7 +156,11 @@ class CostWatch {
   private pathFrom(event: number): { readonly hops: number; readonly syncs: number } {
     let hops = 0;
     let syncs = 0;
-    for (let link = this.links.get(event); link !== undefined && link.kind !== 'request'; link = this.links.get(link.cause)) {
+    for (
+      let link = this.links.get(event);
+      link !== undefined && link.kind !== 'request';
+      link = this.links.get(link.cause)
+    ) {
       if (link.kind === 'message') hops++;
       else if (link.kind === 'sync') syncs++;
     }

@@ -24,23 +24,48 @@ export interface Promised {
 
 export const WAYS: readonly Promised[] = [
   {
-    way: 'log', title: 'through the log', plural: 'reads through the log', roundTrips: [1, 1], syncs: 1, isFresh: true,
+    way: 'log',
+    title: 'through the log',
+    plural: 'reads through the log',
+    roundTrips: [1, 1],
+    syncs: 1,
+    isFresh: true,
     words: 'linearizable',
   },
   {
-    way: 'readIndex', title: 'ReadIndex', plural: 'reads by ReadIndex', roundTrips: [1, 1], syncs: 0, isFresh: true,
+    way: 'readIndex',
+    title: 'ReadIndex',
+    plural: 'reads by ReadIndex',
+    roundTrips: [1, 1],
+    syncs: 0,
+    isFresh: true,
     words: 'linearizable',
   },
   {
-    way: 'lease', title: 'leader lease', plural: 'reads by lease', roundTrips: [0, 0], syncs: 0, isFresh: true,
+    way: 'lease',
+    title: 'leader lease',
+    plural: 'reads by lease',
+    roundTrips: [0, 0],
+    syncs: 0,
+    isFresh: true,
     words: 'linearizable if clock drift stays within its bound',
   },
   {
-    way: 'follower', title: 'follower read', plural: 'follower reads', roundTrips: [1, 2], syncs: 0, isFresh: true,
+    way: 'follower',
+    title: 'follower read',
+    plural: 'follower reads',
+    roundTrips: [1, 2],
+    syncs: 0,
+    isFresh: true,
     words: 'linearizable',
   },
   {
-    way: 'stale', title: 'any node', plural: 'reads from any node', roundTrips: [0, 0], syncs: 0, isFresh: false,
+    way: 'stale',
+    title: 'any node',
+    plural: 'reads from any node',
+    roundTrips: [0, 0],
+    syncs: 0,
+    isFresh: false,
     words: 'sequentially consistent at best',
   },
 ];
@@ -84,9 +109,13 @@ export interface ReadsResult {
 
 /** A round trip takes 2 ms and a sync 3 ms, so that both can be recognised in a latency. */
 const WORLD: ExperimentWorld = {
-  nodes: 5, heartbeatUs: 50_000, electionTimeoutMinUs: 300_000, electionTimeoutMaxUs: 600_000,
+  nodes: 5,
+  heartbeatUs: 50_000,
+  electionTimeoutMinUs: 300_000,
+  electionTimeoutMaxUs: 600_000,
   oneWay: uniform(800, 1200),
-  sync: uniform(2000, 4000), lossPpm: 0,
+  sync: uniform(2000, 4000),
+  lossPpm: 0,
 };
 
 const COST_TRIALS = 4;
@@ -96,25 +125,31 @@ const READS_PER_TRIAL = 250;
 export function reads(seeds: number, from: number): Experiment<ReadsResult> {
   return {
     trials: WAYS.flatMap(({ way }): readonly Trial[] => [
-      ...Array.from({ length: COST_TRIALS }, (_, n): Trial =>
-        ({ type: 'read-costs', seed: `reads/${way}/${from + n}`, way, world: WORLD, reads: READS_PER_TRIAL })),
+      ...Array.from({ length: COST_TRIALS }, (_, n): Trial => ({
+        type: 'read-costs',
+        seed: `reads/${way}/${from + n}`,
+        way,
+        world: WORLD,
+        reads: READS_PER_TRIAL,
+      })),
       ...Array.from({ length: seeds }, (_, n): Trial => ({ type: 'read-chaos', seed: from + n, way })),
     ]),
     fold(samples) {
       const costs = samplesOf(samples, 'read-costs');
       const chaos = samplesOf(samples, 'read-chaos');
       return {
-        experiment: 'reads', world: WORLD,
-        rows: WAYS.map((way, i) => rowOf(way, costs.slice(i * COST_TRIALS, (i + 1) * COST_TRIALS),
-          chaos.slice(i * seeds, (i + 1) * seeds))),
+        experiment: 'reads',
+        world: WORLD,
+        rows: WAYS.map((way, i) =>
+          rowOf(way, costs.slice(i * COST_TRIALS, (i + 1) * COST_TRIALS), chaos.slice(i * seeds, (i + 1) * seeds)),
+        ),
         events: samples.reduce((sum, { events }) => sum + events, 0),
       };
     },
   };
 }
 
-function rowOf(theory: Promised, calm: readonly ReadCostsSample[],
-  chaos: readonly ReadChaosSample[]): ReadsRow {
+function rowOf(theory: Promised, calm: readonly ReadCostsSample[], chaos: readonly ReadChaosSample[]): ReadsRow {
   const costs = calm.flatMap((sample) => sample.reads);
   const roundTrips = mostFrequent(costs.map(({ hops }) => hops / 2));
   const syncs = mostFrequent(costs.map((cost) => cost.syncs));
@@ -126,21 +161,38 @@ function rowOf(theory: Promised, calm: readonly ReadCostsSample[],
   const isPriced = roundTrips >= least && roundTrips <= most && syncs === theory.syncs;
   const isFresh = stale === 0 && runsNotLinearizable === 0;
   return {
-    way: theory.way, title: theory.title, plural: theory.plural, promised: theory,
-    reads: costs.length, roundTrips, syncs, ...meansOf(costs),
-    latencyUs: distributionOf(costs.map(({ us }) => us)), cumulative: cumulative(costs.map(({ us }) => us / 1000), 200),
-    chaosReads, stale, staleShare: wilson(stale, chaosReads), runs: chaos.length, runsNotLinearizable,
-    runsUnknown: chaos.filter(({ verdict }) => verdict === 'unknown').length, violations,
+    way: theory.way,
+    title: theory.title,
+    plural: theory.plural,
+    promised: theory,
+    reads: costs.length,
+    roundTrips,
+    syncs,
+    ...meansOf(costs),
+    latencyUs: distributionOf(costs.map(({ us }) => us)),
+    cumulative: cumulative(
+      costs.map(({ us }) => us / 1000),
+      200,
+    ),
+    chaosReads,
+    stale,
+    staleShare: wilson(stale, chaosReads),
+    runs: chaos.length,
+    runsNotLinearizable,
+    runsUnknown: chaos.filter(({ verdict }) => verdict === 'unknown').length,
+    violations,
     asPromised: isPriced && (isFresh || !theory.isFresh) && violations.length === 0,
   };
 }
 
 function meansOf(costs: readonly ReadCost[]): Pick<ReadsRow, 'roundTripsMean' | 'syncsMean' | 'messages' | 'allSyncs'> {
   const mean = (figure: (cost: ReadCost) => number): number =>
-    (costs.length === 0 ? 0 : Math.round(100 * meanOf(costs.map(figure))) / 100);
+    costs.length === 0 ? 0 : Math.round(100 * meanOf(costs.map(figure))) / 100;
   return {
-    roundTripsMean: mean(({ hops }) => hops / 2), syncsMean: mean(({ syncs }) => syncs),
-    messages: mean(({ messages }) => messages), allSyncs: mean(({ allSyncs }) => allSyncs),
+    roundTripsMean: mean(({ hops }) => hops / 2),
+    syncsMean: mean(({ syncs }) => syncs),
+    messages: mean(({ messages }) => messages),
+    allSyncs: mean(({ allSyncs }) => allSyncs),
   };
 }
 

@@ -26,9 +26,12 @@ export function distributionOf(values: readonly number[]): Distribution | null {
   if (values.length === 0) return null;
   const sorted = ascending(values);
   return {
-    count: sorted.length, p50: percentile(sorted, 500), p90: percentile(sorted, 900),
+    count: sorted.length,
+    p50: percentile(sorted, 500),
+    p90: percentile(sorted, 900),
     p99: percentile(sorted, 990),
-    max: percentile(sorted, 1000), mean: Math.round(meanOf(sorted)),
+    max: percentile(sorted, 1000),
+    mean: Math.round(meanOf(sorted)),
   };
 }
 

@@ -76,13 +76,16 @@ export function timing(request: TimingRequest): Experiment<TimingResult> {
   const { seeds } = request;
   return {
     trials: arms.flatMap(({ setting, rttMs }) =>
-      Array.from({ length: seeds }, (_, n) => trialOf(request, setting, rttMs, request.from + n))),
+      Array.from({ length: seeds }, (_, n) => trialOf(request, setting, rttMs, request.from + n)),
+    ),
     fold(all) {
       const samples = samplesOf(all, 'service');
       return {
-        experiment: 'timing', request,
+        experiment: 'timing',
+        request,
         rows: arms.map(({ setting, rttMs }, i) =>
-          rowOf(request, setting, rttMs, samples.slice(i * seeds, (i + 1) * seeds))),
+          rowOf(request, setting, rttMs, samples.slice(i * seeds, (i + 1) * seeds)),
+        ),
         events: samples.reduce((sum, { events }) => sum + events, 0),
       };
     },
@@ -94,11 +97,16 @@ export function settingsAround(request: TimingRequest): readonly Setting[] {
   const { heartbeatMs, electionMinMs, electionMaxMs } = request;
   const spreadMs = electionMaxMs - electionMinMs;
   const scaled = (change: string, heartbeat: number, election: number): Setting => ({
-    change, heartbeatMs: heartbeatMs * heartbeat, electionMinMs: electionMinMs * election,
+    change,
+    heartbeatMs: heartbeatMs * heartbeat,
+    electionMinMs: electionMinMs * election,
     electionMaxMs: electionMaxMs * election,
   });
   const spread = (change: string, newSpreadMs: number): Setting => ({
-    change, heartbeatMs, electionMinMs, electionMaxMs: electionMinMs + newSpreadMs,
+    change,
+    heartbeatMs,
+    electionMinMs,
+    electionMaxMs: electionMinMs + newSpreadMs,
   });
   const all: readonly Setting[] = [
     { change: null, heartbeatMs, electionMinMs, electionMaxMs },
@@ -118,13 +126,13 @@ function us(ms: number): Micros {
   return Math.max(1, Math.round(1000 * ms));
 }
 
-function worldOf(
-  { nodes, diskMs, lossPercent }: TimingRequest, setting: Setting, rttMs: number,
-): ExperimentWorld {
+function worldOf({ nodes, diskMs, lossPercent }: TimingRequest, setting: Setting, rttMs: number): ExperimentWorld {
   const oneWayUs = us(rttMs / 2);
   const syncUs = us(diskMs);
   return {
-    nodes, heartbeatUs: us(setting.heartbeatMs), electionTimeoutMinUs: us(setting.electionMinMs),
+    nodes,
+    heartbeatUs: us(setting.heartbeatMs),
+    electionTimeoutMinUs: us(setting.electionMinMs),
     electionTimeoutMaxUs: Math.max(us(setting.electionMinMs), us(setting.electionMaxMs)),
     // One message in a thousand takes longer, and one sync in a hundred.
     oneWay: { ...uniform(Math.floor(oneWayUs * 0.8), Math.ceil(oneWayUs * 1.2)), tailPpm: 1000, maxUs: 100 * oneWayUs },
@@ -140,8 +148,7 @@ function trialOf(request: TimingRequest, setting: Setting, rttMs: number, seed: 
 
 const HOUR_US = 3_600_000_000;
 
-function rowOf(request: TimingRequest, setting: Setting, rttMs: number,
-  samples: readonly ServiceSample[]): TimingRow {
+function rowOf(request: TimingRequest, setting: Setting, rttMs: number, samples: readonly ServiceSample[]): TimingRow {
   const world = worldOf(request, setting, rttMs);
   const leaderlessUs = distributionOf(samples.flatMap((sample) => sample.leaderlessUs ?? []));
   const failures = leaderlessUs?.count ?? 0;
@@ -150,13 +157,26 @@ function rowOf(request: TimingRequest, setting: Setting, rttMs: number,
     samples.reduce((total, sample) => total + figure(sample), 0);
   const needless = sum((sample) => sample.needless);
   const hours = sum(({ workUs }) => workUs) / HOUR_US;
-  const needlessShare = sum(({ needlessUs }) => needlessUs) / Math.max(1, sum(({ workUs }) => workUs));
+  const needlessShare =
+    sum(({ needlessUs }) => needlessUs) /
+    Math.max(
+      1,
+      sum(({ workUs }) => workUs),
+    );
   const broadcasts = samples.flatMap(({ broadcastUs }) => broadcastUs ?? []);
   return {
-    ...setting, rttMs, leaderlessUs, failures, unfinished: samples.length - failures,
-    splits, splitShare: wilson(splits, failures),
+    ...setting,
+    rttMs,
+    leaderlessUs,
+    failures,
+    unfinished: samples.length - failures,
+    splits,
+    splitShare: wilson(splits, failures),
     splitChance: splitVoteChance(request.nodes, request.nodes - 1, heardAfter(world)),
-    needless, hours, needlessPerHour: needless / hours, needlessPerHourMost: mostOf(needless) / hours,
+    needless,
+    hours,
+    needlessPerHour: needless / hours,
+    needlessPerHourMost: mostOf(needless) / hours,
     leaderlessShare: Math.min(1, needlessShare + shareAfterFailures(leaderlessUs, request.mtbfSeconds)),
     commitUs: distributionOf(samples.flatMap(({ commitsUs }) => commitsUs)),
     heartbeatsPerSecond: Math.round((2 * (request.nodes - 1) * 1000) / setting.heartbeatMs),
@@ -230,9 +250,14 @@ export function verdictOn(result: TimingResult, asked: TimingRow): Verdict {
   const spareHeartbeats = Math.max(0, heardIn - 1);
   const better = betterThan(asked, neighboursOf(result, asked));
   const isDisturbed = asked.needlessPerHour * result.request.mtbfSeconds > 3600;
-  const sense = asked.leaderlessUs === null || timeoutInBroadcasts < TOO_TIGHT ? 'unworkable'
-    : timeoutInBroadcasts < MUCH_LESS || mtbfInTimeouts < MUCH_LESS || isDisturbed || spareHeartbeats < 1 ? 'tight'
-    : better !== null && timeoutInBroadcasts > 100 * MUCH_LESS ? 'slow' : 'sensible';
+  const sense =
+    asked.leaderlessUs === null || timeoutInBroadcasts < TOO_TIGHT
+      ? 'unworkable'
+      : timeoutInBroadcasts < MUCH_LESS || mtbfInTimeouts < MUCH_LESS || isDisturbed || spareHeartbeats < 1
+        ? 'tight'
+        : better !== null && timeoutInBroadcasts > 100 * MUCH_LESS
+          ? 'slow'
+          : 'sensible';
   return { sense, timeoutInBroadcasts, mtbfInTimeouts, spareHeartbeats, better };
 }
 

@@ -13,11 +13,16 @@ export type Sample = FailoverSample | ServiceSample | ReadCostsSample | ReadChao
 
 export function runTrial(trial: Trial): Sample {
   switch (trial.type) {
-    case 'failover': return failover(trial);
-    case 'service': return service(trial);
-    case 'read-costs': return readCosts(trial);
-    case 'read-chaos': return readChaos(trial);
-    default: return unreachable(trial);
+    case 'failover':
+      return failover(trial);
+    case 'service':
+      return service(trial);
+    case 'read-costs':
+      return readCosts(trial);
+    case 'read-chaos':
+      return readChaos(trial);
+    default:
+      return unreachable(trial);
   }
 }
 
@@ -29,6 +34,9 @@ export interface Experiment<Result> {
 }
 
 /** Returns the samples of one type. */
-export function samplesOf<Type extends Sample['type']>(samples: readonly Sample[], type: Type): readonly (Sample & { readonly type: Type })[] {
+export function samplesOf<Type extends Sample['type']>(
+  samples: readonly Sample[],
+  type: Type,
+): readonly (Sample & { readonly type: Type })[] {
   return samples.filter((sample): sample is Sample & { readonly type: Type } => sample.type === type);
 }

@@ -13,7 +13,7 @@ export class BySession<Value> {
 
   set({ session, sequence }: Place, value: Value): void {
     let values = this.sessions.get(session);
-    if (values === undefined) this.sessions.set(session, values = []);
+    if (values === undefined) this.sessions.set(session, (values = []));
     values[sequence] = value;
   }
 }

@@ -55,12 +55,26 @@ export class ClientHistory {
       return;
     }
     const freshness = this.freshnessOf(asked);
-    const mayReadFrom = freshness === 'fresh' ? null : freshness === 'known' ? this.seen[client] ?? 0 : 0;
-    const number = this.recorded.push({
-      client, call, isOnce: session > 0, freshness, calledUs: nowUs,
-      answeredUs: nowUs, calledAt: event, answeredAt: 0, callPlace: this.events.length, answerPlace: null, position: 0,
-      mayReadFrom, answer: null, state: 'open', doubts: 0, isRepeated: false,
-    }) - 1;
+    const mayReadFrom = freshness === 'fresh' ? null : freshness === 'known' ? (this.seen[client] ?? 0) : 0;
+    const number =
+      this.recorded.push({
+        client,
+        call,
+        isOnce: session > 0,
+        freshness,
+        calledUs: nowUs,
+        answeredUs: nowUs,
+        calledAt: event,
+        answeredAt: 0,
+        callPlace: this.events.length,
+        answerPlace: null,
+        position: 0,
+        mayReadFrom,
+        answer: null,
+        state: 'open',
+        doubts: 0,
+        isRepeated: false,
+      }) - 1;
     this.numbers[asked.id] = number;
     this.events.push(number);
   }
@@ -88,7 +102,8 @@ export class ClientHistory {
     if (client !== null) this.seen[client] = Math.max(position, this.seen[client] ?? 0);
     const number = this.numbers[asked.id];
     const recorded = this.recordOf(asked);
-    if (number === undefined || recorded === undefined || recorded.state === 'answered' || recorded.state === 'failed') return;
+    if (number === undefined || recorded === undefined || recorded.state === 'answered' || recorded.state === 'failed')
+      return;
     recorded.state = 'answered';
     recorded.answer = answer;
     recorded.answeredUs = nowUs;
@@ -169,7 +184,8 @@ function moreEffectsOf(recorded: Recorded): number | null {
 }
 
 function operationOf(
-  { client, call, calledUs, answeredUs, answer }: Recorded, isOpen: boolean,
+  { client, call, calledUs, answeredUs, answer }: Recorded,
+  isOpen: boolean,
 ): Operation<Call, Answer> {
   return {
     process: client,

@@ -7,7 +7,8 @@ import { Facts } from './facts.ts';
 import { observeClients } from './observe/observe-clients.ts';
 
 export function watchClients(
-  contract: NodeContract, moment: Moment,
+  contract: NodeContract,
+  moment: Moment,
 ): { readonly observer: Observer; readonly view: () => ClientsView } {
   const history = new ClientHistory();
   const listener: Partial<Facts> = {

@@ -34,11 +34,23 @@ class Sketch {
   /** Whether anything but its log has changed since the last call. */
   isChanged(): boolean {
     const { node } = this;
-    const { currentTerm, role, configuration, log: { firstIndex } } = node;
+    const {
+      currentTerm,
+      role,
+      configuration,
+      log: { firstIndex },
+    } = node;
     const isPending = hasPending(node);
     const isSettled = role === 'leader' && hasSettled(node);
-    if (this.currentTerm === currentTerm && this.role === role && this.configuration === configuration
-      && this.firstIndex === firstIndex && this.isPending === isPending && this.isSettled === isSettled) return false;
+    if (
+      this.currentTerm === currentTerm &&
+      this.role === role &&
+      this.configuration === configuration &&
+      this.firstIndex === firstIndex &&
+      this.isPending === isPending &&
+      this.isSettled === isSettled
+    )
+      return false;
     this.currentTerm = currentTerm;
     this.role = role;
     this.configuration = configuration;
@@ -98,9 +110,18 @@ export class Coverage {
     sketch.isTruncated = false;
     // If the longest log only grew, the relation of the other logs to it is the same as before.
     if (!isChanged && !isTruncated && sketch === best) return;
-    if (sketch === best || isAhead(node, best) || node.currentTerm > this.highestTerm || baseOf(node.log) > this.highestBase) {
+    if (
+      sketch === best ||
+      isAhead(node, best) ||
+      node.currentTerm > this.highestTerm ||
+      baseOf(node.log) > this.highestBase
+    ) {
       this.compareAll(false);
-    } else if (isChanged || best === null || logOf(node.log, best.node.log, this.highestBase) !== logOfCode(sketch.code)) {
+    } else if (
+      isChanged ||
+      best === null ||
+      logOf(node.log, best.node.log, this.highestBase) !== logOfCode(sketch.code)
+    ) {
       if (this.recount(sketch, this.codeOf(node))) this.record();
     }
   }
@@ -144,12 +165,14 @@ export class Coverage {
     const { id, configuration } = node;
     if (!isMember(configuration, id) && !isMember(best.configuration, id)) return NONE;
     const isLearner = isMember(configuration, id) && !isVoter(configuration, id);
-    return roleOf(node, this.highestTerm)
-      | logOf(node.log, best.log, this.highestBase) << 3
-      | bit(isOther(node, best, this.highestBase)) << 5
-      | bit(hasPending(node)) << 6
-      | bit(configuration.oldVoters !== null) << 7
-      | bit(isLearner) << 8;
+    return (
+      roleOf(node, this.highestTerm) |
+      (logOf(node.log, best.log, this.highestBase) << 3) |
+      (bit(isOther(node, best, this.highestBase)) << 5) |
+      (bit(hasPending(node)) << 6) |
+      (bit(configuration.oldVoters !== null) << 7) |
+      (bit(isLearner) << 8)
+    );
   }
 
   /** A situation is a sum, so the order of the nodes does not matter. */
@@ -157,7 +180,7 @@ export class Coverage {
     let situation = 0;
     for (const [code, count] of this.counts) {
       const howMany = count === 1 ? 1 : 2 * count > this.members ? 3 : 2;
-      situation = situation + hashWords(code, howMany) | 0;
+      situation = (situation + hashWords(code, howMany)) | 0;
     }
     this.situations.add(situation);
   }

@@ -23,7 +23,10 @@ export class FactStream {
   /** The owner of each of these listeners is its name. */
   constructor(listeners: readonly NamedListener[], blame: Blame) {
     this.blame = blame;
-    this.facts = this.connect(listeners, listeners.map(({ name }) => name));
+    this.facts = this.connect(
+      listeners,
+      listeners.map(({ name }) => name),
+    );
   }
 
   /** Copies the functions of `listener`, because a user may change that object later. */

@@ -11,7 +11,13 @@
 import type { CrashDamage } from '../kernel/observer.ts';
 import type { Micros, NodeId, RequestId } from '../protocol.ts';
 import type {
-  AnsweredValue, Asked, ConfigurationView, JournalView, NodeView, RoleChange, SnapshotView,
+  AnsweredValue,
+  Asked,
+  ConfigurationView,
+  JournalView,
+  NodeView,
+  RoleChange,
+  SnapshotView,
 } from './views.ts';
 
 /** Five values at most. */
@@ -69,9 +75,9 @@ export class Facts {
   /** The log in memory has a new entry at `index`. Within a step, the indexes ascend. */
   onAppend: Fact<[node: NodeView, index: number, term: number, prefixHash: number]> = ignored;
   /** Follows `onAppend` if the entry at `entry.index` is a configuration. It replaces `previous`. */
-  onConfigurationEntry: Fact<[
-    node: NodeView, entry: ConfigurationView, prefixHash: number, previous: ConfigurationView,
-  ]> = ignored;
+  onConfigurationEntry: Fact<
+    [node: NodeView, entry: ConfigurationView, prefixHash: number, previous: ConfigurationView]
+  > = ignored;
   /**
    * Comes at each start, and when `node.configuration` or the configuration that the node itself uses has changed. `used`
    * is the latter.
@@ -92,16 +98,15 @@ export class Facts {
    */
   onCommit: Fact<[node: NodeView, previous: number, asLeader: boolean]> = ignored;
   /** In a leader's step, `matchIndex` (before: `previous`) or `nextIndex` of `follower` changed. */
-  onProgress: Fact<[
-    node: NodeView, follower: NodeId, previous: number, matchIndex: number, nextIndex: number,
-  ]> = ignored;
+  onProgress: Fact<[node: NodeView, follower: NodeId, previous: number, matchIndex: number, nextIndex: number]> =
+    ignored;
   /**
    * A step that changed `node` is over. All other facts about the step itself have come before. `snapshotBefore` is the index
    * of the node's previous snapshot, or 0.
    */
-  onStep: Fact<[
-    node: NodeView, termBefore: number, commitBefore: number, appliedBefore: number, snapshotBefore: number,
-  ]> = ignored;
+  onStep: Fact<
+    [node: NodeView, termBefore: number, commitBefore: number, appliedBefore: number, snapshotBefore: number]
+  > = ignored;
 
   /** A node applied an entry. `commandHash` is the hash of the entry that prefix hashes are made of. */
   onApply: Fact<[node: NodeView, index: number, commandHash: number, stateHash: number]> = ignored;
@@ -121,14 +126,10 @@ export class Facts {
    * or not. `Left`: the reply is sent. `madeAt` is the length of the journal when it was made.
    */
   onGrantMade: Fact<[node: NodeView, term: number, candidate: NodeId, journal: JournalView]> = ignored;
-  onGrantLeft: Fact<[
-    node: NodeView, term: number, candidate: NodeId, journal: JournalView, madeAt: number,
-  ]> = ignored;
+  onGrantLeft: Fact<[node: NodeView, term: number, candidate: NodeId, journal: JournalView, madeAt: number]> = ignored;
   /** The same for an acknowledgement: it promises the leader of `term` that the node has the log up to `matchIndex`. */
   onAckMade: Fact<[node: NodeView, term: number, matchIndex: number, journal: JournalView]> = ignored;
-  onAckLeft: Fact<[
-    node: NodeView, term: number, matchIndex: number, journal: JournalView, madeAt: number,
-  ]> = ignored;
+  onAckLeft: Fact<[node: NodeView, term: number, matchIndex: number, journal: JournalView, madeAt: number]> = ignored;
 
   /**
    * A chunk of the snapshot up to `index` reached `node`, which already had `had` pieces of that snapshot. The chunk starts
@@ -148,9 +149,8 @@ export class Facts {
    * `node` answered that the request took effect at log position `position`; for a read, that it read the state at that
    * position. `isOwn` is false if the entry there is known and contains another request.
    */
-  onAcknowledged: Fact<[
-    node: NodeView, position: number, isOwn: boolean, asked: Asked, value: AnsweredValue,
-  ]> = ignored;
+  onAcknowledged: Fact<[node: NodeView, position: number, isOwn: boolean, asked: Asked, value: AnsweredValue]> =
+    ignored;
   /** `node` answered that this attempt will certainly not take effect. */
   onRefused: Fact<[node: NodeView, reason: string, asked: Asked]> = ignored;
   /** `node` answered a request, in whatever way. It may have been one of several attempts. */

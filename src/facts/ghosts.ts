@@ -281,7 +281,7 @@ export class Ghosts implements Partial<Facts> {
   /** If a node starts the run with a snapshot, the entries that it replaces are regarded as committed. */
   onBoot(node: NodeView): void {
     const { id, life, log, currentTerm, configuration } = node;
-    if (this.node(id) === undefined) this.started.push(this.startedById[id] = node);
+    if (this.node(id) === undefined) this.started.push((this.startedById[id] = node));
     // The node may have refused its previous disk and got a new one.
     if (this.goneNodes.size > 0) this.goneNodes.delete(id);
     const base = log.firstIndex - 1;
@@ -335,8 +335,10 @@ export class Ghosts implements Partial<Facts> {
    * other node has received these entries.
    */
   private forgetLost({ currentTerm, log: { lastIndex } }: NodeView): void {
-    const isKnown = (index: number): boolean => this.started.some(({ log }) =>
-      index >= log.firstIndex && index <= log.lastIndex && log.termAt(index) === currentTerm);
+    const isKnown = (index: number): boolean =>
+      this.started.some(
+        ({ log }) => index >= log.firstIndex && index <= log.lastIndex && log.termAt(index) === currentTerm,
+      );
     for (let index = lastIndex + 1; index < this.prefixes.length; index++) {
       if (!isKnown(index)) this.prefixes[index] = without(this.prefixes[index], currentTerm);
     }

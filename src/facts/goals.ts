@@ -10,7 +10,13 @@ import { ReplicationGoals } from './goals/replication-goals.ts';
 import { SnapshotGoals } from './goals/snapshot-goals.ts';
 
 export const goals: readonly GoalGroupClass[] = [
-  ElectionGoals, ReplicationGoals, CrashGoals, SnapshotGoals, MembershipGoals, ClientGoals, ReadGoals,
+  ElectionGoals,
+  ReplicationGoals,
+  CrashGoals,
+  SnapshotGoals,
+  MembershipGoals,
+  ClientGoals,
+  ReadGoals,
 ];
 
 /** Only an instance of a group knows the names of its goals. */

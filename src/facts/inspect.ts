@@ -85,7 +85,9 @@ export function inspect(contract: NodeContract, timing: Timing, moment: Moment):
     unknowns: checks.unknowns,
     goals: () => allGoals(checks.goals),
     measures: () => checks.measures(),
-    listen: (owner, listener) => { checks.listen(owner, listener); },
+    listen: (owner, listener) => {
+      checks.listen(owner, listener);
+    },
   };
 }
 
@@ -128,7 +130,8 @@ const CHECKERS: readonly CheckerEntry[] = [
   { create: (context) => new StateMachineSafety(context), needs: [] },
   { create: (context) => new IndexOrder(context), needs: [] },
   {
-    create: (context, _timing, { logsConfigurations = true }) => new NoAcknowledgedWriteLost(context, logsConfigurations),
+    create: (context, _timing, { logsConfigurations = true }) =>
+      new NoAcknowledgedWriteLost(context, logsConfigurations),
     needs: ['requests'],
   },
   { create: (context) => new CommittedOnQuorum(context), needs: ['records'] },
@@ -141,16 +144,34 @@ const CHECKERS: readonly CheckerEntry[] = [
   { create: (context) => new LeadershipTransfer(context), needs: ['messages'] },
   { create: (context) => new Linearizability(context), needs: ['requests'] },
   {
-    create: (context, { checkQuorum, electionTimeoutMaxUs }) => new RoleChanges(context, checkQuorum ? electionTimeoutMaxUs : null),
+    create: (context, { checkQuorum, electionTimeoutMaxUs }) =>
+      new RoleChanges(context, checkQuorum ? electionTimeoutMaxUs : null),
     needs: ['progress', 'messages'],
   },
-  { create: (context, { heartbeatUs }) => new LivenessAfterHeal(context, STABLE_HEARTBEATS * heartbeatUs), needs: ['requests'] },
-  { create: (context, { electionTimeoutMaxUs }) => new StandsForElection(context, IDLE_TIMEOUTS * electionTimeoutMaxUs), needs: [] },
-  { create: (context, { electionTimeoutMaxUs }) => new RequestsAreAnswered(context, UNANSWERED_TIMEOUTS * electionTimeoutMaxUs), needs: ['requests'] },
-  { create: (context, { electionTimeoutMinUs }) => new TransfersSucceed(context, electionTimeoutMinUs), needs: ['requests'] },
+  {
+    create: (context, { heartbeatUs }) => new LivenessAfterHeal(context, STABLE_HEARTBEATS * heartbeatUs),
+    needs: ['requests'],
+  },
+  {
+    create: (context, { electionTimeoutMaxUs }) => new StandsForElection(context, IDLE_TIMEOUTS * electionTimeoutMaxUs),
+    needs: [],
+  },
+  {
+    create: (context, { electionTimeoutMaxUs }) =>
+      new RequestsAreAnswered(context, UNANSWERED_TIMEOUTS * electionTimeoutMaxUs),
+    needs: ['requests'],
+  },
+  {
+    create: (context, { electionTimeoutMinUs }) => new TransfersSucceed(context, electionTimeoutMinUs),
+    needs: ['requests'],
+  },
   { create: (context) => new ChangesTakeEffect(context), needs: ['requests'] },
   { create: (context) => new StartsAfterACrash(context), needs: [] },
-  { create: (context, { electionTimeoutMaxUs }) => new AnswersAfterHeal(context, UNANSWERED_TIMEOUTS * electionTimeoutMaxUs), needs: ['requests'] },
+  {
+    create: (context, { electionTimeoutMaxUs }) =>
+      new AnswersAfterHeal(context, UNANSWERED_TIMEOUTS * electionTimeoutMaxUs),
+    needs: ['requests'],
+  },
   {
     create: (context, { preVote, electionTimeoutMinUs, electionTimeoutMaxUs, leaderWithinUs }) => {
       const spanUs = (preVote ? LONG_SPAN : LONGER_SPAN) * electionTimeoutMaxUs;
@@ -167,12 +188,14 @@ const CHECKERS: readonly CheckerEntry[] = [
 function checksOf(contract: NodeContract, timing: Timing, moment: Moment): Checks {
   const absent = absentFrom(contract);
   const off: string[] = [];
-  const checkers = CHECKERS.filter(({ needs }) => !needs.some((part) => absent.includes(part)))
-    .map(({ create, isOn }) => (context: CheckContext): Checker => {
-      const checker = create(context, timing, contract);
-      if (isOn?.(timing) === false) off.push(checker.name);
-      return checker;
-    });
+  const checkers = CHECKERS.filter(({ needs }) => !needs.some((part) => absent.includes(part))).map(
+    ({ create, isOn }) =>
+      (context: CheckContext): Checker => {
+        const checker = create(context, timing, contract);
+        if (isOn?.(timing) === false) off.push(checker.name);
+        return checker;
+      },
+  );
   const checks = new Checks({ moment, checkers, goals, gauges: [LeadershipGauge] });
   // These are created too, because facts are told faster if all runs of a system have the same listeners (`tellers.ts`).
   for (const name of off) checks.stop(name);
@@ -181,12 +204,12 @@ function checksOf(contract: NodeContract, timing: Timing, moment: Moment): Check
 
 function absentFrom(contract: NodeContract): readonly Part[] {
   return [
-    ...contract.omits ?? [],
-    ...(contract.showsReadIndexes === true ? [] : ['readIndexes'] as const),
-    ...(contract.logsConfigurations === false ? ['configurationEntries'] as const : []),
-    ...(contract.record === undefined ? ['records'] as const : []),
-    ...(contract.message === undefined ? ['messages'] as const : []),
-    ...(contract.request === undefined || contract.result === undefined ? ['requests'] as const : []),
+    ...(contract.omits ?? []),
+    ...(contract.showsReadIndexes === true ? [] : (['readIndexes'] as const)),
+    ...(contract.logsConfigurations === false ? (['configurationEntries'] as const) : []),
+    ...(contract.record === undefined ? (['records'] as const) : []),
+    ...(contract.message === undefined ? (['messages'] as const) : []),
+    ...(contract.request === undefined || contract.result === undefined ? (['requests'] as const) : []),
   ];
 }
 
@@ -200,7 +223,13 @@ export interface AvailableChecker {
 /** All checkers that can inspect a run, and those that are off. */
 export function checkersOf(contract: NodeContract): readonly AvailableChecker[] {
   const moment = { nowUs: 0, event: 0, cause: 0 };
-  const timing: Timing = { heartbeatUs: 1, electionTimeoutMinUs: 1, electionTimeoutMaxUs: 1, preVote: true, checkQuorum: true };
+  const timing: Timing = {
+    heartbeatUs: 1,
+    electionTimeoutMinUs: 1,
+    electionTimeoutMaxUs: 1,
+    preVote: true,
+    checkQuorum: true,
+  };
   const { ghosts } = new Checks({ moment, checkers: [], goals: [] });
   const ignore = (): void => {};
   const absent = absentFrom(contract);

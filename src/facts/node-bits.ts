@@ -28,6 +28,6 @@ export class NodeBits {
 
   private add(node: NodeId): number {
     assert(this.nodes.length < MAX_NODES, 'a cluster has too many nodes', node);
-    return this.bits[node] = 1 << (this.nodes.push(node) - 1);
+    return (this.bits[node] = 1 << (this.nodes.push(node) - 1));
   }
 }

@@ -14,12 +14,13 @@ export function isMember(configuration: Configuration, node: NodeId): boolean {
 }
 
 export function membersOf({ voters, oldVoters, learners }: Configuration): readonly NodeId[] {
-  return [...new Set([...voters, ...oldVoters ?? [], ...learners])];
+  return [...new Set([...voters, ...(oldVoters ?? []), ...learners])];
 }
 
 /** Returns the first set of voters in which `nodes` are not a majority. Undefined: there is none. */
 export function setWithoutMajority(
-  { voters, oldVoters }: Configuration, nodes: readonly NodeId[],
+  { voters, oldVoters }: Configuration,
+  nodes: readonly NodeId[],
 ): readonly NodeId[] | undefined {
   if (!isMajority(voters, nodes)) return voters;
   return oldVoters === null || isMajority(oldVoters, nodes) ? undefined : oldVoters;
@@ -37,7 +38,11 @@ function isMajority(voters: readonly NodeId[], nodes: readonly NodeId[]): boolea
 }
 
 export function isSameConfiguration(one: Configuration, other: Configuration): boolean {
-  return isSameList(one.voters, other.voters) && isSameList(one.oldVoters, other.oldVoters) && isSameList(one.learners, other.learners);
+  return (
+    isSameList(one.voters, other.voters) &&
+    isSameList(one.oldVoters, other.oldVoters) &&
+    isSameList(one.learners, other.learners)
+  );
 }
 
 /** Nodes usually share their configurations, so the same object is the common case. */

@@ -33,7 +33,9 @@ let classes: { readonly kinds: readonly unknown[]; readonly Generated: TellerCla
 export function tellerOf(listeners: readonly Listener[], onThrow: OnThrow): Teller {
   if (classes === null) return loopingTeller(listeners, onThrow);
   const kinds = listeners.map(kindOf);
-  const known = classes.find((each) => each.kinds.length === kinds.length && each.kinds.every((kind, i) => kind === kinds[i]));
+  const known = classes.find(
+    (each) => each.kinds.length === kinds.length && each.kinds.every((kind, i) => kind === kinds[i]),
+  );
   if (known !== undefined) return new known.Generated(listeners, onThrow);
   try {
     // eslint-disable-next-line no-restricted-globals, @typescript-eslint/no-implied-eval, @typescript-eslint/no-unsafe-call, @typescript-eslint/no-unsafe-type-assertion -- The source contains no text of a user or a case.
@@ -63,11 +65,13 @@ function sourceOf(listeners: readonly Listener[]): string {
     listeners.map((listener, place) => write(place, listener)).join('');
   const call = (place: number, fact: string): string =>
     `try { this.listener${place}?.${fact}(a, b, c, d, e); } catch (error) { this.onThrow(${place}, error); }\n`;
-  const methods = FACTS.map((fact) => `
+  const methods = FACTS.map(
+    (fact) => `
     ${fact}(a, b, c, d, e) {
       ${forEach((place, listener) => (hears(listener, fact) ? call(place, fact) : ''))}
       this.next?.${fact}(a, b, c, d, e);
-    }`);
+    }`,
+  );
   return `return class Teller {
     constructor(listeners, onThrow) {
       this.next = undefined;
@@ -83,7 +87,12 @@ function sourceOf(listeners: readonly Listener[]): string {
 
 export function loopingTeller(listeners: readonly Listener[], onThrow: OnThrow): Teller {
   const remaining = new Map(listeners.entries());
-  const teller: Teller = Object.assign(new Facts(), { next: undefined, drop: (place: number) => { remaining.delete(place); } });
+  const teller: Teller = Object.assign(new Facts(), {
+    next: undefined,
+    drop: (place: number) => {
+      remaining.delete(place);
+    },
+  });
   const methods: { [fact in keyof Facts]: Hear } = teller;
   for (const fact of FACTS) {
     const audience = [...remaining].filter(([, listener]) => hears(listener, fact)).map(([place]) => place);

@@ -36,13 +36,17 @@ export function readCase(file: string, systems: readonly System[], json: unknown
   const lines = parsed.problems.slice(0, MOST_PROBLEMS).map((problem) => `${name}: ${problemText(problem)}`);
   const more = parsed.problems.length - lines.length;
   const unknown = parsed.problems.find(({ path }) => path === 'plan.system');
-  const advice = unknown?.value === 'maelstrom' ? 'This case belongs to a program. Add --system maelstrom:FILE, with the program of its nodes.'
-    : 'If the case belongs to your own system or library, add --system with a file (FILE.js, FILE.so) or a program ("pipe:COMMAND").';
-  throw usageError([
-    ...lines,
-    ...(more > 0 ? [`${name}: and ${more} more problems`] : []),
-    ...(unknown === undefined ? [] : [advice]),
-  ].join('\n'));
+  const advice =
+    unknown?.value === 'maelstrom'
+      ? 'This case belongs to a program. Add --system maelstrom:FILE, with the program of its nodes.'
+      : 'If the case belongs to your own system or library, add --system with a file (FILE.js, FILE.so) or a program ("pipe:COMMAND").';
+  throw usageError(
+    [
+      ...lines,
+      ...(more > 0 ? [`${name}: and ${more} more problems`] : []),
+      ...(unknown === undefined ? [] : [advice]),
+    ].join('\n'),
+  );
 }
 
 /** Returns the case files of a folder, sorted by name. Throws if there are none. */
@@ -77,13 +81,27 @@ export interface SeedDraw {
 }
 
 /** Returns the file name for the case of a seed: without colons or slashes, and always the same. */
-export function caseFileName(
-  { system, mutant, program, stopAt, profile, nodes, fixed, seed, search }: SeedDraw,
-): string {
-  const words = [system, mutant ?? program ?? 'correct', profile, ...(nodes === undefined ? [] : ['nodes', String(nodes)]),
+export function caseFileName({
+  system,
+  mutant,
+  program,
+  stopAt,
+  profile,
+  nodes,
+  fixed,
+  seed,
+  search,
+}: SeedDraw): string {
+  const words = [
+    system,
+    mutant ?? program ?? 'correct',
+    profile,
+    ...(nodes === undefined ? [] : ['nodes', String(nodes)]),
     ...(fixed === undefined ? [] : ['set', (hashText(JSON.stringify(fixed)) >>> 0).toString(16).padStart(8, '0')]),
     ...(stopAt === DEFAULT_STOP_AT ? [] : ['stop-at', stopAt]),
-    ...(search === undefined ? ['seed'] : ['guided', String(search), 'run']), String(seed)];
+    ...(search === undefined ? ['seed'] : ['guided', String(search), 'run']),
+    String(seed),
+  ];
   return `${words.map((word) => word.replaceAll(/[^\w.-]+/g, '_')).join('-')}.json`;
 }
 
@@ -100,7 +118,9 @@ export function saveCase(folder: string, name: string, testCase: Case, option: s
   const file = join(folder, name);
   const problem = tryWrite(file, formatCase(testCase));
   if (problem !== null) {
-    throw failure(`${printable(file)}: the case can't be saved (${printable(problem)}); choose another folder with ${option}`);
+    throw failure(
+      `${printable(file)}: the case can't be saved (${printable(problem)}); choose another folder with ${option}`,
+    );
   }
   return file;
 }

@@ -10,7 +10,13 @@ import { kindOfPath, unreadable } from './input-files.ts';
 const MOST_BYTES = 64 * 1024 * 1024;
 
 /** Reads the case file for `SubjectRequest.json`. Returns undefined for a folder or a seed. */
-export function givenJson({ case: path, seed }: { readonly case?: string | undefined; readonly seed?: number | undefined }): unknown {
+export function givenJson({
+  case: path,
+  seed,
+}: {
+  readonly case?: string | undefined;
+  readonly seed?: number | undefined;
+}): unknown {
   return path === undefined || seed !== undefined || kindOfPath(path) === 'folder' ? undefined : readJson(path);
 }
 
@@ -27,7 +33,9 @@ export function readJson(file: string): unknown {
 function readText(file: string): string {
   const size = attempt(file, () => statSync(file).size);
   if (size > MOST_BYTES) {
-    throw usageError(`${printable(file)}: is too large for a case: it has ${size} bytes, and the limit is ${MOST_BYTES}`);
+    throw usageError(
+      `${printable(file)}: is too large for a case: it has ${size} bytes, and the limit is ${MOST_BYTES}`,
+    );
   }
   return attempt(file, () => readFileSync(file, 'utf8')).replace(/^\uFEFF/, '');
 }

@@ -3,7 +3,13 @@
  */
 
 export const EXIT = {
-  passed: 0, violation: 1, usage: 2, nondeterminism: 3, failure: 4, unknown: 5, interrupted: 130,
+  passed: 0,
+  violation: 1,
+  usage: 2,
+  nondeterminism: 3,
+  failure: 4,
+  unknown: 5,
+  interrupted: 130,
 } as const;
 
 export type ExitCode = (typeof EXIT)[keyof typeof EXIT];

@@ -41,7 +41,9 @@ export function kindOfPath(path: string): PathKind {
 /** Explains why a file or folder cannot be read. */
 export function unreadable(path: string, error: unknown): CliError {
   const isMissing = error instanceof Error && 'code' in error && error.code === 'ENOENT';
-  return usageError(`${printable(path)}: ${isMissing ? 'there is no such file or folder' : `can't be read (${printable(reasonOf(error))})`}`);
+  return usageError(
+    `${printable(path)}: ${isMissing ? 'there is no such file or folder' : `can't be read (${printable(reasonOf(error))})`}`,
+  );
 }
 
 /** `--system pipe:COMMAND` runs a program and connects it by pipes. */

@@ -36,5 +36,7 @@ export function shown(path: string): string {
 export function shellWord(word: string): string {
   if (/^[\w./:=@%+,-]+$/.test(word)) return word;
   // Bash and zsh decode the escapes in $'...'.
-  return printable(word) === word ? `'${word.replaceAll("'", "'\\''")}'` : `$'${printable(word.replaceAll(/[\\']/g, '\\$&'))}'`;
+  return printable(word) === word
+    ? `'${word.replaceAll("'", "'\\''")}'`
+    : `$'${printable(word.replaceAll(/[\\']/g, '\\$&'))}'`;
 }

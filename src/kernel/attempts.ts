@@ -28,8 +28,12 @@ export class Attempts {
   private readonly onEnd: (client: Client, operation: Operation, answer: Answer) => void;
 
   /** Calls `onEnd` when an operation has ended. */
-  constructor(settings: WorkloadSettings, nodes: readonly NodeId[], host: AttemptHost,
-    onEnd: (client: Client, operation: Operation, answer: Answer) => void) {
+  constructor(
+    settings: WorkloadSettings,
+    nodes: readonly NodeId[],
+    host: AttemptHost,
+    onEnd: (client: Client, operation: Operation, answer: Answer) => void,
+  ) {
     // A copy, for the same reason as in `network.ts`.
     const { attempts, timeoutUs, backoffUs, retryUnknown } = settings;
     this.settings = { attempts, timeoutUs, backoffUs, retryUnknown };
@@ -41,10 +45,23 @@ export class Attempts {
 
   /** Starts an operation. If `node` is given, only this node is asked. */
   begin(
-    client: Client, number: number, command: Json, node: NodeId | null = null, mostAttempts = this.mostAttempts(client),
+    client: Client,
+    number: number,
+    command: Json,
+    node: NodeId | null = null,
+    mostAttempts = this.mostAttempts(client),
   ): Operation {
     const operation: Operation = {
-      number, command, node, mostAttempts, attempts: 0, timeouts: 0, request: 0, deadlineUs: 0, resting: false, doubtful: false,
+      number,
+      command,
+      node,
+      mostAttempts,
+      attempts: 0,
+      timeouts: 0,
+      request: 0,
+      deadlineUs: 0,
+      resting: false,
+      doubtful: false,
     };
     client.open.push(operation);
     this.host.hooks.invoked?.(client.number, number, command);
@@ -65,7 +82,10 @@ export class Attempts {
 
   /** The client receives the answer to an attempt that it waits for. */
   answered(client: Client, request: RequestId, answer: Answer): void {
-    const { rotation, character: { script } } = client;
+    const {
+      rotation,
+      character: { script },
+    } = client;
     const operation = operationOf(client, request);
     assert(operation !== undefined, 'nobody waits for this answer', request);
     switch (answer.type) {

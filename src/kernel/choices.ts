@@ -34,7 +34,9 @@ export interface Chooser {
    */
   decide<Input, Value extends Json>(
     decision: Decision<Input, Value> | CombinedDecision<Input, Value>,
-    ordinal: number, input: Input, kind?: string,
+    ordinal: number,
+    input: Input,
+    kind?: string,
   ): Value;
 }
 

@@ -26,7 +26,9 @@ export class ClientLinks {
   lastRequest: RequestId = 0;
 
   constructor(
-    { latency, lossPpm = 0, duplicatePpm = 0, nearNode = false }: WorkloadSettings, nodes: readonly NodeId[], host: LinkHost,
+    { latency, lossPpm = 0, duplicatePpm = 0, nearNode = false }: WorkloadSettings,
+    nodes: readonly NodeId[],
+    host: LinkHost,
   ) {
     this.nodes = nodes;
     this.host = host;

@@ -70,8 +70,11 @@ export class Client {
 }
 
 /** The probe, the clients and the operator, in the order of their numbers. */
-export function charactersOf(settings: WorkloadSettings, workload: Workload,
-  nodes: readonly NodeId[]): readonly Character[] {
+export function charactersOf(
+  settings: WorkloadSettings,
+  workload: Workload,
+  nodes: readonly NodeId[],
+): readonly Character[] {
   const { clients, loop, pace, operator } = settings;
   const characters: Character[] = [{ role: 'probe', script: PROBING, loop: 'closed', pace }];
   for (let i = 1; i <= clients; i++) characters.push({ role: 'client', script: workload.client(i), loop, pace });

@@ -47,12 +47,19 @@ export class Clients {
   private readonly retired = new Set<NodeId>();
   readonly played: PlayedClients;
 
-  constructor(settings: WorkloadSettings, workload: Workload, nodes: readonly NodeId[],
-    choices: Choices, host: ClientHost) {
+  constructor(
+    settings: WorkloadSettings,
+    workload: Workload,
+    nodes: readonly NodeId[],
+    choices: Choices,
+    host: ClientHost,
+  ) {
     this.settings = settings;
     this.workload = workload;
     this.host = host;
-    this.attempts = new Attempts(settings, nodes, host, (client, operation, answer) => this.ended(client, operation, answer));
+    this.attempts = new Attempts(settings, nodes, host, (client, operation, answer) =>
+      this.ended(client, operation, answer),
+    );
     this.played = new PlayedClients(host.hooks);
     this.clients = charactersOf(settings, workload, nodes).map((character, i) => {
       const patience = character.role === 'client' && i % 2 === 0 ? settings.attemptsPerNode : 1;
@@ -131,7 +138,8 @@ export class Clients {
     if (!isLast && (probe.open.length > 0 || this.settings.clients === 0)) return;
     this.readRounds++;
     for (const node of nodes) {
-      for (const command of workload.reads?.(isLast, this.readRounds) ?? []) this.attempts.begin(probe, ++probe.drawn, command, node, isLast ? Infinity : 1);
+      for (const command of workload.reads?.(isLast, this.readRounds) ?? [])
+        this.attempts.begin(probe, ++probe.drawn, command, node, isLast ? Infinity : 1);
     }
     this.rearm(probe);
   }

@@ -86,8 +86,13 @@ export class Disk {
   private crashes = 0;
   private damages = 0;
 
-  constructor(node: NodeId, initial: readonly unknown[], settings: DiskSettings, choices: Chooser,
-    protocol: Pick<Protocol, 'supersedes'> = {}) {
+  constructor(
+    node: NodeId,
+    initial: readonly unknown[],
+    settings: DiskSettings,
+    choices: Chooser,
+    protocol: Pick<Protocol, 'supersedes'> = {},
+  ) {
     this.node = node;
     this.records = [];
     this.settings = settings;

@@ -21,9 +21,7 @@ const WITHOUT_EFFECT = 0x0ff;
  * Executes the effects of a node's step, or the effects that a write has released. For released effects,
  * `madeAt` is the length of the journal when the node requested them. It is null for the effects of a step.
  */
-export function execute(
-  world: World, process: NodeProcess, effects: readonly Effect[], madeAt: number | null,
-): void {
+export function execute(world: World, process: NodeProcess, effects: readonly Effect[], madeAt: number | null): void {
   const { life } = process;
   const outer = world.executing;
   world.executing = process.id;
@@ -60,14 +58,29 @@ function perform(world: World, process: NodeProcess, effect: Effect, madeAt: num
     if (!process.up) return;
   }
   switch (type) {
-    case 'send': send(world, process, effect, madeAt); break;
-    case 'persist': persist(world, process, effect, madeAt); break;
-    case 'setTimer': setTimer(world, process, effect); break;
-    case 'apply': apply(world, process, effect); break;
-    case 'reply': reply(world, process, effect); break;
-    case 'resume': resume(world, process, effect); break;
-    case 'cancelTimer': cancelTimer(world, process, effect); break;
-    default: unreachable(effect);
+    case 'send':
+      send(world, process, effect, madeAt);
+      break;
+    case 'persist':
+      persist(world, process, effect, madeAt);
+      break;
+    case 'setTimer':
+      setTimer(world, process, effect);
+      break;
+    case 'apply':
+      apply(world, process, effect);
+      break;
+    case 'reply':
+      reply(world, process, effect);
+      break;
+    case 'resume':
+      resume(world, process, effect);
+      break;
+    case 'cancelTimer':
+      cancelTimer(world, process, effect);
+      break;
+    default:
+      unreachable(effect);
   }
   if (watches !== null && watches.after.length > 0 && process.up) trigger(world, process, watches.after, effect);
 }
@@ -123,10 +136,14 @@ function reply(world: World, process: NodeProcess, { request, answer }: Of<'repl
 /** The number that stands in the digest for this type of answer. */
 function codeOf({ type }: Answer): number {
   switch (type) {
-    case 'ok': return 1;
-    case 'redirect': return 2;
-    case 'fail': return 3;
-    case 'unknown': return 4;
+    case 'ok':
+      return 1;
+    case 'redirect':
+      return 2;
+    case 'fail':
+      return 3;
+    case 'unknown':
+      return 4;
   }
 }
 
@@ -167,7 +184,7 @@ function trigger(world: World, process: NodeProcess, watches: readonly Watch[], 
 
 function injectAll(world: World, process: NodeProcess, faults: readonly Fault[]): void {
   for (const fault of faults) {
-    const afterUs = 'when' in fault ? fault.afterUs ?? 0 : 0;
+    const afterUs = 'when' in fault ? (fault.afterUs ?? 0) : 0;
     if (afterUs === 0) world.inject(fault, process.id);
     else world.push(world.nowUs + afterUs, { type: 'fault', action: fault, subject: process.id });
   }

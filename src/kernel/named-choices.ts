@@ -19,12 +19,18 @@ export function scriptedChoices(table: { readonly [decision: string]: Json }, fa
 /** The same from a table that may still grow: a script adds decisions before they are made. */
 export function choicesFrom(table: ReadonlyMap<string, Json>, fallback: Choices): Choices {
   let overrides = table;
-  return namedChoices(fallback, (name, decided, named) => {
-    const value = overrides.get(name);
-    if (value === undefined) return decided;
-    assert(fits(value, decided, named), 'an override does not fit its decision', name, value, decided);
-    return value;
-  }, () => { overrides = new Map(); });
+  return namedChoices(
+    fallback,
+    (name, decided, named) => {
+      const value = overrides.get(name);
+      if (value === undefined) return decided;
+      assert(fits(value, decided, named), 'an override does not fit its decision', name, value, decided);
+      return value;
+    },
+    () => {
+      overrides = new Map();
+    },
+  );
 }
 
 /** The decisions of `inner`, and a table of them that grows as they are made. */

@@ -107,7 +107,11 @@ export class Network {
   readonly inFlight = new Map<string, Envelope>();
 
   constructor(
-    nodes: readonly NodeId[], settings: NetworkSettings, protocol: Protocol, choices: Choices, named: boolean,
+    nodes: readonly NodeId[],
+    settings: NetworkSettings,
+    protocol: Protocol,
+    choices: Choices,
+    named: boolean,
     host: NetworkHost,
   ) {
     this.settings = copyOf(settings);
@@ -116,7 +120,8 @@ export class Network {
     this.host = host;
     for (const from of nodes) {
       const row: Link[] = [];
-      for (const to of nodes) if (to !== from) this.all.push(row[to] = new Link(from, to, choices.of(`net/${from}>${to}`)));
+      for (const to of nodes)
+        if (to !== from) this.all.push((row[to] = new Link(from, to, choices.of(`net/${from}>${to}`))));
       this.links[from] = row;
     }
   }
@@ -126,7 +131,12 @@ export class Network {
     const { named, settings } = this;
     const kind = named ? message.type : '';
     const ordinal = named ? link.nextOrdinal(kind) : 0;
-    const { lost, fragile, delayUs, duplicated, duplicateDelayUs } = link.choices.decide(messageFate, ordinal, settings, kind);
+    const { lost, fragile, delayUs, duplicated, duplicateDelayUs } = link.choices.decide(
+      messageFate,
+      ordinal,
+      settings,
+      kind,
+    );
     const envelope = envelopeOf(link, message, ordinal === 0 ? '' : `${from}>${to}/${kind}/${ordinal}`, fragile, cause);
     // A fragile message that is sent into a cut link is lost, like the ones that were in flight when it was
     // cut.
@@ -201,9 +211,17 @@ export class Network {
    * order, a late one holds up all others, so its link gets a new connection.
    */
   calm(nowUs: Micros): void {
-    const { fifo, latency: { medianUs } } = this.settings;
+    const {
+      fifo,
+      latency: { medianUs },
+    } = this.settings;
     if (fifo) for (const link of this.all) if (link.ordinary.lastArrivalUs > nowUs + 2 * medianUs) reconnect(link);
-    this.settings = copyOf({ ...this.settings, lossPpm: 0, duplicatePpm: 0, latency: { ...this.settings.latency, tailPpm: 0 } });
+    this.settings = copyOf({
+      ...this.settings,
+      lossPpm: 0,
+      duplicatePpm: 0,
+      latency: { ...this.settings.latency, tailPpm: 0 },
+    });
   }
 
   /** Delivers a message now that a held network holds, or that is still in flight. */
@@ -286,7 +304,19 @@ export class Network {
 
 function envelopeOf(link: Link, message: Message, name: string, fragile: boolean, cause: number): Envelope {
   const { from, to, cuts } = link;
-  return { type: 'message', from, to, message, link, name, fragile, cutsAtSend: cuts, cause, dropped: false, arrived: false };
+  return {
+    type: 'message',
+    from,
+    to,
+    message,
+    link,
+    name,
+    fragile,
+    cutsAtSend: cuts,
+    cause,
+    dropped: false,
+    arrived: false,
+  };
 }
 
 /**
@@ -294,9 +324,25 @@ function envelopeOf(link: Link, message: Message, name: string, fragile: boolean
  * reading the settings of a plan, whose layout can be different in each run.
  */
 function copyOf({
-  latency: { minUs, medianUs, tailPpm, maxUs }, lossPpm, duplicatePpm, cutLossPpm, fifo, bandwidth, bulkBandwidth = 0, held,
+  latency: { minUs, medianUs, tailPpm, maxUs },
+  lossPpm,
+  duplicatePpm,
+  cutLossPpm,
+  fifo,
+  bandwidth,
+  bulkBandwidth = 0,
+  held,
 }: NetworkSettings): Required<NetworkSettings> {
-  return { latency: { minUs, medianUs, tailPpm, maxUs }, lossPpm, duplicatePpm, cutLossPpm, fifo, bandwidth, bulkBandwidth, held };
+  return {
+    latency: { minUs, medianUs, tailPpm, maxUs },
+    lossPpm,
+    duplicatePpm,
+    cutLossPpm,
+    fifo,
+    bandwidth,
+    bulkBandwidth,
+    held,
+  };
 }
 
 /** Loses all messages in flight. */

@@ -4,8 +4,17 @@
 
 /** The number of each kind in the digest. */
 export const KIND = {
-  message: 1, timer: 2, sync: 3, resume: 4, client: 5, request: 6, answer: 7, boot: 8,
-  fault: 9, faultEnd: 10, heal: 11,
+  message: 1,
+  timer: 2,
+  sync: 3,
+  resume: 4,
+  client: 5,
+  request: 6,
+  answer: 7,
+  boot: 8,
+  fault: 9,
+  faultEnd: 10,
+  heal: 11,
 } as const;
 
 /**
@@ -18,6 +27,15 @@ export type KindNumber = (typeof KIND)[Occurrence];
 
 /** By number. */
 export const OCCURRENCES: { readonly [kind in KindNumber]: Occurrence } = {
-  1: 'message', 2: 'timer', 3: 'sync', 4: 'resume', 5: 'client', 6: 'request', 7: 'answer', 8: 'boot',
-  9: 'fault', 10: 'faultEnd', 11: 'heal',
+  1: 'message',
+  2: 'timer',
+  3: 'sync',
+  4: 'resume',
+  5: 'client',
+  6: 'request',
+  7: 'answer',
+  8: 'boot',
+  9: 'fault',
+  10: 'faultEnd',
+  11: 'heal',
 };

@@ -155,7 +155,7 @@ export type Target = NodeId | 'subject';
 
 /** One of the types in `faults/fault-types.ts`, without its time. The file of each type says what it does. */
 export type FaultAction = {
-  [Type in keyof typeof faultTypes]: Readonly<{ type: Type } & FieldsOf<(typeof faultTypes)[Type]>>
+  [Type in keyof typeof faultTypes]: Readonly<{ type: Type } & FieldsOf<(typeof faultTypes)[Type]>>;
 }[keyof typeof faultTypes];
 
 type FieldsOf<Type extends { describe(fault: never, words: never): string }> = Parameters<Type['describe']>[0];
@@ -164,10 +164,7 @@ type FieldsOf<Type extends { describe(fault: never, words: never): string }> = P
  * A fault with its time: at a fixed time, or `afterUs` after a trigger has fired. No fault happens after
  * everything was healed.
  */
-export type Fault = FaultAction & (
-  | { readonly at: Micros }
-  | { readonly when: When; readonly afterUs?: Micros }
-);
+export type Fault = FaultAction & ({ readonly at: Micros } | { readonly when: When; readonly afterUs?: Micros });
 
 export interface Plan {
   /** Names the random streams. It has 1 to 40 characters. */

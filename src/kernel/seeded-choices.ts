@@ -34,7 +34,7 @@ export class SeededChoices implements Choices {
 
   drawn(): number {
     let hash = 0;
-    for (const { stream } of this.streams) hash = Math.imul(hash, 33) + stream.drawn | 0;
+    for (const { stream } of this.streams) hash = (Math.imul(hash, 33) + stream.drawn) | 0;
     return hash;
   }
 
@@ -58,7 +58,9 @@ class SeededChooser implements Chooser, Streams {
   }
 
   decide<Input, Value extends Json>(
-    decision: Pick<CombinedDecision<Input, Value>, 'draw'>, _ordinal: number, input: Input,
+    decision: Pick<CombinedDecision<Input, Value>, 'draw'>,
+    _ordinal: number,
+    input: Input,
   ): Value {
     return decision.draw(this, input);
   }
@@ -66,7 +68,7 @@ class SeededChooser implements Chooser, Streams {
   apart(name: string): Stream {
     this.others ??= new Map();
     let stream = this.others.get(name);
-    if (stream === undefined) this.others.set(name, stream = this.streamOf(`${this.subject}/${name}`));
+    if (stream === undefined) this.others.set(name, (stream = this.streamOf(`${this.subject}/${name}`)));
     return stream;
   }
 }

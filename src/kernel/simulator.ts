@@ -30,8 +30,14 @@ export class Simulator {
   private turn: Turn | null = null;
   private over = false;
 
-  constructor(plan: Plan, subject: Subject, choices: Choices, observers: Watchers,
-    reseeds: readonly Reseed[] = [], maxEvents = Infinity) {
+  constructor(
+    plan: Plan,
+    subject: Subject,
+    choices: Choices,
+    observers: Watchers,
+    reseeds: readonly Reseed[] = [],
+    maxEvents = Infinity,
+  ) {
     this.maxEvents = maxEvents;
     this.world = new World(plan, subject, choices, observers, reseeds);
     this.endUs = plan.phases.chaosUs + plan.phases.calmUs;
@@ -98,7 +104,7 @@ export class Simulator {
       world.queue.pop();
       world.nowUs = item.timeUs;
       const turn = surface(world, item);
-      if (turn !== null) return this.turn = turn;
+      if (turn !== null) return (this.turn = turn);
       if (world.isRecovered) this.finish(true);
     }
     return null;
@@ -137,7 +143,11 @@ export class Simulator {
   /** Injects a fault at `atUs`, when everything that was due up to then has happened. */
   act(action: FaultAction, atUs: Micros): void {
     const { world } = this;
-    assert(this.turn === null && atUs >= world.nowUs && world.queue.nextTimeUs > atUs, 'an action between events', atUs);
+    assert(
+      this.turn === null && atUs >= world.nowUs && world.queue.nextTimeUs > atUs,
+      'an action between events',
+      atUs,
+    );
     world.nowUs = atUs;
     world.begin(0, KIND.fault, 0);
     world.inject(action, null);

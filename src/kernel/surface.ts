@@ -27,14 +27,22 @@ const TICKS_OF_CALM = 2000;
 export function surface(world: World, item: Queued<Task>): Turn | null {
   const { task, cause } = item;
   switch (task.type) {
-    case 'message': return deliverMessage(world, task);
-    case 'timer': return timerDue(world, task, cause);
-    case 'sync': return completeSync(world, task, cause);
-    case 'resume': return resumeNode(world, task, cause);
-    case 'client': return wakeClient(world, task, cause);
-    case 'request': return deliverRequest(world, task, cause);
-    case 'answer': return deliverAnswer(world, task, cause);
-    case 'boot': return bootNode(world, task, cause);
+    case 'message':
+      return deliverMessage(world, task);
+    case 'timer':
+      return timerDue(world, task, cause);
+    case 'sync':
+      return completeSync(world, task, cause);
+    case 'resume':
+      return resumeNode(world, task, cause);
+    case 'client':
+      return wakeClient(world, task, cause);
+    case 'request':
+      return deliverRequest(world, task, cause);
+    case 'answer':
+      return deliverAnswer(world, task, cause);
+    case 'boot':
+      return bootNode(world, task, cause);
     case 'fire': {
       const process = world.process(task.node);
       if (process.runningLife !== task.life || deferred(world, process, task, cause)) return null;
@@ -52,10 +60,14 @@ export function surface(world: World, item: Queued<Task>): Turn | null {
       world.begin(cause, KIND.fault, task.subject ?? 0);
       world.inject(task.action, task.subject);
       return null;
-    case 'faultEnd': return endLastingFault(world, task, cause);
-    case 'heal': return healWorld(world, cause);
-    case 'tick': return tick(world, task.recovery);
-    default: return unreachable(task);
+    case 'faultEnd':
+      return endLastingFault(world, task, cause);
+    case 'heal':
+      return healWorld(world, cause);
+    case 'tick':
+      return tick(world, task.recovery);
+    default:
+      return unreachable(task);
   }
 }
 
@@ -174,8 +186,13 @@ function bootNode(world: World, task: Boot, cause: number): Turn | null {
     type: 'boot',
     node: process.id,
     context: {
-      id: process.id, nodes: plan.nodes, settings: subject.settings, recovered: process.disk.contents(),
-      nowUs, wallUs: process.clock.wall(nowUs), drawSeed: () => world.drawSeed(process),
+      id: process.id,
+      nodes: plan.nodes,
+      settings: subject.settings,
+      recovered: process.disk.contents(),
+      nowUs,
+      wallUs: process.clock.wall(nowUs),
+      drawSeed: () => world.drawSeed(process),
     },
   };
 }

@@ -35,11 +35,20 @@ export interface Change {
 
 export type Happening =
   | { readonly type: 'phase'; readonly name: PhaseName }
-  | { readonly type: 'fault'; readonly action: FaultAction; readonly subject: NodeId | null;
+  | {
+      readonly type: 'fault';
+      readonly action: FaultAction;
+      readonly subject: NodeId | null;
       /** All nodes of the plan. */
-      readonly nodes?: readonly NodeId[] }
-  | { readonly type: 'booted'; readonly node: NodeId; readonly records: number; readonly torn: boolean;
-      readonly changes: readonly Change[] }
+      readonly nodes?: readonly NodeId[];
+    }
+  | {
+      readonly type: 'booted';
+      readonly node: NodeId;
+      readonly records: number;
+      readonly torn: boolean;
+      readonly changes: readonly Change[];
+    }
   | { readonly type: 'refused'; readonly node: NodeId; readonly reason: string }
   | { readonly type: 'crashed'; readonly node: NodeId; readonly damage: CrashDamage }
   | { readonly type: 'diskFailed'; readonly node: NodeId; readonly failure: DiskFailure }
@@ -48,13 +57,28 @@ export type Happening =
   | { readonly type: 'stepped'; readonly node: NodeId; readonly event: NodeEvent; readonly changes: readonly Change[] }
   | { readonly type: 'durable'; readonly node: NodeId; readonly length: number }
   | { readonly type: 'sent'; readonly node: NodeId; readonly to: NodeId; readonly message: { readonly type: string } }
-  | { readonly type: 'undelivered'; readonly from: NodeId; readonly node: NodeId;
-      readonly message: { readonly type: string }; readonly reason: LossReason }
-  | { readonly type: 'duplicated'; readonly node: NodeId; readonly to: NodeId; readonly message: { readonly type: string } }
+  | {
+      readonly type: 'undelivered';
+      readonly from: NodeId;
+      readonly node: NodeId;
+      readonly message: { readonly type: string };
+      readonly reason: LossReason;
+    }
+  | {
+      readonly type: 'duplicated';
+      readonly node: NodeId;
+      readonly to: NodeId;
+      readonly message: { readonly type: string };
+    }
   | { readonly type: 'did'; readonly node: NodeId; readonly effect: Effect & { readonly type: 'apply' | 'reply' } }
   | { readonly type: 'invoked'; readonly client: number; readonly operation: number; readonly command: unknown }
-  | { readonly type: 'attempted'; readonly client: number; readonly operation: number; readonly request: RequestId;
-      readonly node: NodeId }
+  | {
+      readonly type: 'attempted';
+      readonly client: number;
+      readonly operation: number;
+      readonly request: RequestId;
+      readonly node: NodeId;
+    }
   | { readonly type: 'returned'; readonly client: number; readonly operation: number; readonly answer: Answer };
 
 /**
@@ -101,13 +125,20 @@ export class Trace {
 
   /** Creates the observer for the run. A trace records one run only. */
   readonly watch = (moment: Moment): Observer => {
-    const note = (happening: Happening): void => { this.note(moment, happening); };
+    const note = (happening: Happening): void => {
+      this.note(moment, happening);
+    };
     return {
       phase: (name) => note({ type: 'phase', name }),
       fault: (action, subject, nodes = []) => note({ type: 'fault', action, subject, nodes }),
       booted: (node, state, recovered) =>
-        note({ type: 'booted', node, records: recovered.length, torn: recovered.some(isDamaged),
-          changes: this.teller.tell(node, state) }),
+        note({
+          type: 'booted',
+          node,
+          records: recovered.length,
+          torn: recovered.some(isDamaged),
+          changes: this.teller.tell(node, state),
+        }),
       refused: (node, reason) => note({ type: 'refused', node, reason }),
       crashed: (node, damage) => note({ type: 'crashed', node, damage }),
       diskFailed: (node, failure) => note({ type: 'diskFailed', node, failure }),

@@ -54,14 +54,22 @@ export class Triggers {
     const { waiting } = this;
     if (waiting === null) return null;
     switch (effect) {
-      case 'send': return waiting.send;
-      case 'persist': return waiting.persist;
-      case 'setTimer': return waiting.setTimer;
-      case 'apply': return waiting.apply;
-      case 'reply': return waiting.reply;
-      case 'resume': return waiting.resume;
-      case 'cancelTimer': return waiting.cancelTimer;
-      default: return null;
+      case 'send':
+        return waiting.send;
+      case 'persist':
+        return waiting.persist;
+      case 'setTimer':
+        return waiting.setTimer;
+      case 'apply':
+        return waiting.apply;
+      case 'reply':
+        return waiting.reply;
+      case 'resume':
+        return waiting.resume;
+      case 'cancelTimer':
+        return waiting.cancelTimer;
+      default:
+        return null;
     }
   }
 
@@ -107,8 +115,16 @@ export class Triggers {
   }
 
   private watchesOf({ effect }: Point): Watches {
-    this.waiting ??= { send: null, persist: null, resume: null, setTimer: null, cancelTimer: null, apply: null, reply: null };
-    return this.waiting[effect] ??= { before: [], after: [], durable: [] };
+    this.waiting ??= {
+      send: null,
+      persist: null,
+      resume: null,
+      setTimer: null,
+      cancelTimer: null,
+      apply: null,
+      reply: null,
+    };
+    return (this.waiting[effect] ??= { before: [], after: [], durable: [] });
   }
 }
 

@@ -20,7 +20,7 @@ export function restarting(us: Micros | undefined): string {
 
 /** `3rd` */
 export function nth(ordinal: number): string {
-  const ending = ordinal % 100 >= 11 && ordinal % 100 <= 13 ? 'th' : ['th', 'st', 'nd', 'rd'][ordinal % 10] ?? 'th';
+  const ending = ordinal % 100 >= 11 && ordinal % 100 <= 13 ? 'th' : (['th', 'st', 'nd', 'rd'][ordinal % 10] ?? 'th');
   return `${ordinal}${ending}`;
 }
 

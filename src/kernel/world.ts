@@ -110,9 +110,7 @@ export class World implements Moment, NetworkHost, ClientHost {
   private readonly reseeds: readonly Reseed[];
   private nextReseed = 0;
 
-  constructor(
-    plan: Plan, subject: Subject, choices: Choices, observers: Watchers, reseeds: readonly Reseed[],
-  ) {
+  constructor(plan: Plan, subject: Subject, choices: Choices, observers: Watchers, reseeds: readonly Reseed[]) {
     this.plan = plan;
     this.calmUs = plan.phases.calmUs;
     this.subject = subject;
@@ -126,7 +124,13 @@ export class World implements Moment, NetworkHost, ClientHost {
     this.processes = plan.nodes.map((id) => new NodeProcess(id, plan, subject, choices));
     for (const process of this.processes) this.byId[process.id] = process;
     const { workload } = plan;
-    this.clients = new Clients(workload, subject.workload, plan.nodes.filter((id) => !this.isService(id)), choices, this);
+    this.clients = new Clients(
+      workload,
+      subject.workload,
+      plan.nodes.filter((id) => !this.isService(id)),
+      choices,
+      this,
+    );
     this.triggers = new Triggers(plan.faults, subject.points);
   }
 
@@ -266,7 +270,16 @@ export class World implements Moment, NetworkHost, ClientHost {
   /** The timer of this name. It is created when it is first used. */
   timer(process: NodeProcess, name: string): NodeTimer {
     for (const timer of process.timers) if (timer.name === name) return timer;
-    const timer: NodeTimer = { type: 'timer', node: process.id, name, nameHash: hashText(name), alarm: new Alarm(), sets: 0, minUs: 0, maxUs: 0 };
+    const timer: NodeTimer = {
+      type: 'timer',
+      node: process.id,
+      name,
+      nameHash: hashText(name),
+      alarm: new Alarm(),
+      sets: 0,
+      minUs: 0,
+      maxUs: 0,
+    };
     process.timers.push(timer);
     return timer;
   }
@@ -298,7 +311,10 @@ export class World implements Moment, NetworkHost, ClientHost {
   }
 
   pushAhead(nowUs: Micros, envelopes: readonly Envelope[]): void {
-    this.queue.pushAhead(nowUs, envelopes.map((task) => ({ cause: this.event, task })));
+    this.queue.pushAhead(
+      nowUs,
+      envelopes.map((task) => ({ cause: this.event, task })),
+    );
   }
 
   /** Clients read from each node. Links can open again and again in a short time, so there is a limit. */

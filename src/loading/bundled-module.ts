@@ -14,9 +14,18 @@ const MOST_CHARACTERS = 2_000_000;
  */
 export function bundledModule(file: string): string | null {
   try {
-    const { outputFiles: [bundle] } = loadEsbuild().buildSync({
-      entryPoints: [file], bundle: true, write: false, format: 'cjs', platform: 'browser', target: 'es2023',
-      external: ['whitewater'], minifyWhitespace: true, logLevel: 'silent',
+    const {
+      outputFiles: [bundle],
+    } = loadEsbuild().buildSync({
+      entryPoints: [file],
+      bundle: true,
+      write: false,
+      format: 'cjs',
+      platform: 'browser',
+      target: 'es2023',
+      external: ['whitewater'],
+      minifyWhitespace: true,
+      logLevel: 'silent',
     });
     // A function cannot begin with a line such as `#!/usr/bin/env node`.
     const code = bundle?.text.replace(/^#!.*/, '') ?? null;

@@ -37,7 +37,9 @@ function makeFolder(): string {
   try {
     return mkdtempSync(join(tmpdir(), 'whitewater-'));
   } catch (error) {
-    throw failure(`${tmpdir()}: can't create a folder for compiled files (${reasonOf(error)}); choose another folder with the variable TMPDIR`);
+    throw failure(
+      `${tmpdir()}: can't create a folder for compiled files (${reasonOf(error)}); choose another folder with the variable TMPDIR`,
+    );
   }
 }
 
@@ -53,23 +55,35 @@ async function compile(file: string, compiled: string, name: string): Promise<vo
   };
   try {
     await esbuild.build({
-      entryPoints: [file], outfile: compiled, bundle: true, format: 'esm', platform: 'node', target: 'node20',
-      sourcemap: 'inline', logLevel: 'silent', plugins: [whitewater],
+      entryPoints: [file],
+      outfile: compiled,
+      bundle: true,
+      format: 'esm',
+      platform: 'node',
+      target: 'node20',
+      sourcemap: 'inline',
+      logLevel: 'silent',
+      plugins: [whitewater],
       // The compiled module is in another folder than the files that it names.
       define: { 'import.meta.url': JSON.stringify(pathToFileURL(file).href) },
     });
   } catch (error) {
-    throw usageError(`${name}: the file can't be compiled:\n${isBuildFailure(error) ? errorsText(error) : reasonOf(error)}`);
+    throw usageError(
+      `${name}: the file can't be compiled:\n${isBuildFailure(error) ? errorsText(error) : reasonOf(error)}`,
+    );
   } finally {
     await esbuild.stop();
   }
 }
 
 function errorsText({ errors }: BuildFailure): string {
-  return errors.slice(0, MOST_ERRORS).map(({ text, location }) => {
-    const place = location === null ? '' : `${location.file}:${location.line}:${location.column + 1}: `;
-    return `  ${printable(`${place}${text}`)}`;
-  }).join('\n');
+  return errors
+    .slice(0, MOST_ERRORS)
+    .map(({ text, location }) => {
+      const place = location === null ? '' : `${location.file}:${location.line}:${location.column + 1}: `;
+      return `  ${printable(`${place}${text}`)}`;
+    })
+    .join('\n');
 }
 
 function isBuildFailure(error: unknown): error is BuildFailure {

@@ -16,18 +16,21 @@ export async function loadModel(file: string, given: string): Promise<HistoryMod
   refuseMissing(file, name);
   const machine = exportedModel(await importModuleOfUser(file, name));
   if (machine === null) {
-    throw usageError(`${printable(name)}: the module must export a model, as its default or as \`model\`: an object with \`initial\` and a function \`step(state, { f, value }, output, isOpen)\``);
+    throw usageError(
+      `${printable(name)}: the module must export a model, as its default or as \`model\`: an object with \`initial\` and a function \`step(state, { f, value }, output, isOpen)\``,
+    );
   }
   const model = searchedModel(machine, null);
   return {
     ...model,
-    judge: (subject, level) => runUserCode(name, () => {
-      try {
-        return model.judge(subject, level);
-      } catch (error) {
-        throw usageError(`${printable(name)}: the model failed:\n${userErrorLine(error)}`);
-      }
-    }),
+    judge: (subject, level) =>
+      runUserCode(name, () => {
+        try {
+          return model.judge(subject, level);
+        } catch (error) {
+          throw usageError(`${printable(name)}: the model failed:\n${userErrorLine(error)}`);
+        }
+      }),
   };
 }
 
@@ -39,5 +42,10 @@ function exportedModel(exported: unknown): Machine | null {
 }
 
 function isModel(candidate: unknown): candidate is Model<unknown, Request> {
-  return typeof member(candidate, 'step') === 'function' && typeof candidate === 'object' && candidate !== null && 'initial' in candidate;
+  return (
+    typeof member(candidate, 'step') === 'function' &&
+    typeof candidate === 'object' &&
+    candidate !== null &&
+    'initial' in candidate
+  );
 }

@@ -16,7 +16,11 @@ import { systemSource } from './systems.ts';
 const MOST_MB = 4;
 
 /** `words` select the run on a command line, and `violations` are those of the run. Returns no code if the page could not run it. */
-export function ownCode({ isRepeatable = true }: System, words: Subject['words'], violations: readonly Violation[]): Pick<PageData, 'code' | 'wasm' | 'withoutCode'> {
+export function ownCode(
+  { isRepeatable = true }: System,
+  words: Subject['words'],
+  violations: readonly Violation[],
+): Pick<PageData, 'code' | 'wasm' | 'withoutCode'> {
   const option = words.indexOf('--system');
   const source = option < 0 || !isRepeatable ? null : systemSource(String(words[option + 1]));
   if (source?.type === 'library' && isWasm(source.file)) return wasmCode(source.file, violations);
@@ -26,10 +30,12 @@ export function ownCode({ isRepeatable = true }: System, words: Subject['words']
 
 function wasmCode(file: string, violations: readonly Violation[]): Pick<PageData, 'wasm' | 'withoutCode'> {
   // The page runs the case when it is opened, and could not stop it.
-  if (violations.some(({ signature }) => signature.includes(LibraryOverrun.name))) return { withoutCode: 'because it does not return in this run' };
+  if (violations.some(({ signature }) => signature.includes(LibraryOverrun.name)))
+    return { withoutCode: 'because it does not return in this run' };
   // A Go program computes the same run only with the same changes.
   const module = strippedModule(accelerated(readFileSync(file)));
   const megabytes = module.length / 2 ** 20;
-  if (megabytes > MOST_MB) return { withoutCode: `because its module has ${megabytes.toFixed(1)} MB, and the limit is ${MOST_MB} MB` };
+  if (megabytes > MOST_MB)
+    return { withoutCode: `because its module has ${megabytes.toFixed(1)} MB, and the limit is ${MOST_MB} MB` };
   return { wasm: gzipSync(module).toString('base64') };
 }

@@ -6,7 +6,10 @@ import { packageUrl } from '../io/package-files.ts';
 
 const PUBLIC_API = packageUrl('dist/index.js').href;
 const VIRTUAL_TIME = packageUrl('dist/systems/library/virtual-time/virtual-time.js').href;
-const ENTRIES: { readonly [specifier: string]: string } = { 'whitewater': PUBLIC_API, 'whitewater/virtual-time': VIRTUAL_TIME };
+const ENTRIES: { readonly [specifier: string]: string } = {
+  'whitewater': PUBLIC_API,
+  'whitewater/virtual-time': VIRTUAL_TIME,
+};
 
 let isReady = false;
 

@@ -25,7 +25,10 @@ const BUILT_IN = packagePath('dist/scenarios/');
 
 export function builtInNames(): readonly string[] {
   if (!existsSync(BUILT_IN)) return [];
-  return readdirSync(BUILT_IN).filter((file) => file.endsWith('.js')).map((file) => nameOf(file)).sort();
+  return readdirSync(BUILT_IN)
+    .filter((file) => file.endsWith('.js'))
+    .map((file) => nameOf(file))
+    .sort();
 }
 
 /** Loads a scenario by its built-in name or by the path of its file. */
@@ -34,7 +37,9 @@ export async function loadScenario(which: string): Promise<NamedScenario> {
   const names = builtInNames();
   if (names.includes(which)) return loadBuiltIn(which);
   const own = existsSync(`${which}.ts`) ? `, or a file of your own: ./${which}.ts` : '';
-  throw usageError(`there is no scenario ${printable(which)}; ${suggestion(which, names)}${own}\n(For a scenario of your own, give the path of its file, such as ./my-scenario.ts)`);
+  throw usageError(
+    `there is no scenario ${printable(which)}; ${suggestion(which, names)}${own}\n(For a scenario of your own, give the path of its file, such as ./my-scenario.ts)`,
+  );
 }
 
 export async function loadBuiltIn(name: string): Promise<NamedScenario> {
@@ -51,13 +56,19 @@ async function loadFile(file: string, given: string): Promise<NamedScenario> {
 function named(module: unknown, name: string, file: string): NamedScenario {
   const exported = member(module, 'default');
   if (isScenario(exported)) return { name: exported.name ?? name, scenario: exported };
-  throw usageError(`${file}: the default export is not a scenario; write: export default scenario({ title, source, play(world) { … } })`);
+  throw usageError(
+    `${file}: the default export is not a scenario; write: export default scenario({ title, source, play(world) { … } })`,
+  );
 }
 
 function isScenario(value: unknown): value is Scenario {
   const has = (name: string, type: string): boolean => typeof member(value, name) === type;
-  return has('title', 'string') && has('source', 'string') && has('play', 'function')
-    && (has('name', 'string') || has('name', 'undefined'));
+  return (
+    has('title', 'string') &&
+    has('source', 'string') &&
+    has('play', 'function') &&
+    (has('name', 'string') || has('name', 'undefined'))
+  );
 }
 
 function nameOf(file: string): string {

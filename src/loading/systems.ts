@@ -21,7 +21,8 @@ import { expectCrashes } from '../campaign/workers/workers.ts';
 export function systemSource(given: string | undefined): SystemSource {
   if (given === undefined) return { type: 'name', name: systems()[0]?.name ?? '' };
   if (given.startsWith(PIPE)) return { type: 'pipe', file: given };
-  if (given.startsWith(MAELSTROM)) return { type: 'maelstrom', file: `${MAELSTROM}${resolve(given.slice(MAELSTROM.length))}` };
+  if (given.startsWith(MAELSTROM))
+    return { type: 'maelstrom', file: `${MAELSTROM}${resolve(given.slice(MAELSTROM.length))}` };
   if (/\.(so|dylib|dll|wasm)$/.test(given)) return { type: 'library', file: resolve(given) };
   if (isScript(given)) return { type: 'file', file: resolve(given) };
   return { type: 'name', name: given };
@@ -34,14 +35,20 @@ export async function loadSystem(source: SystemSource): Promise<System> {
   if (source.type === 'maelstrom') return loadMaelstrom(source.file.slice(MAELSTROM.length));
   const system = findSystem(source.name);
   if (system !== undefined) return system;
-  const hint = suggestion(source.name, systems().map(({ name }) => name));
-  throw usageError(`--system ${source.name}: no such system; ${hint} (for a system of your own, give the path of its file, such as ./my-system.ts)`);
+  const hint = suggestion(
+    source.name,
+    systems().map(({ name }) => name),
+  );
+  throw usageError(
+    `--system ${source.name}: no such system; ${hint} (for a system of your own, give the path of its file, such as ./my-system.ts)`,
+  );
 }
 
 /** What to do with a path that can't be loaded because it is no module. Null: it may be a module with an error. */
 function howToUse(path: string): string | null {
   if (statSync(path).isDirectory()) return 'this is a folder; give the file in it, such as raft.js or libraft.so';
-  if (/\.(c|cc|cpp|go|rs|zig)$/.test(path)) return 'this is source code; build a shared library from it, and give that (see docs/libraries-native.md)';
+  if (/\.(c|cc|cpp|go|rs|zig)$/.test(path))
+    return 'this is source code; build a shared library from it, and give that (see docs/libraries-native.md)';
   if (extname(path) === '' || /\.[cm]?[jt]sx?$/.test(path)) return null;
   return `to test a program, use --system "${PIPE}${shown(path)}" (see docs/libraries-pipe.md)`;
 }
@@ -81,8 +88,9 @@ async function loadPiped(given: string): Promise<System> {
 }
 
 const PROGRAM_LOOP: LoopAdvice = {
-  text: 'All goroutines and callbacks of a node share one thread, so a loop that waits for another one must sleep: call time.Sleep in Go, '
-    + 'or await a timer in JavaScript',
+  text:
+    'All goroutines and callbacks of a node share one thread, so a loop that waits for another one must sleep: call time.Sleep in Go, ' +
+    'or await a timer in JavaScript',
   source: 'docs/maelstrom.md, messages about the node',
 };
 
@@ -98,7 +106,9 @@ export async function loadMaelstrom(file: string, seconds?: number): Promise<Sys
     expectUserCode(seconds, PROGRAM_LOOP);
     return system;
   } catch (error) {
-    throw error instanceof ProgramLoadError ? usageError(`${shown(file)}: ${error.message.split('\n').map(printable).join('\n')}`) : error;
+    throw error instanceof ProgramLoadError
+      ? usageError(`${shown(file)}: ${error.message.split('\n').map(printable).join('\n')}`)
+      : error;
   }
 }
 
@@ -122,8 +132,10 @@ async function loadSystemFile(file: string): Promise<System> {
     expectUserCode();
     return candidate;
   }
-  throw usageError(`${name}: the module must export a System, as \`system\` or as its default (see defineSystem); `
-    + (candidate === undefined ? 'it exports none' : `its export lacks ${lacking.join(', ')}`));
+  throw usageError(
+    `${name}: the module must export a System, as \`system\` or as its default (see defineSystem); ` +
+      (candidate === undefined ? 'it exports none' : `its export lacks ${lacking.join(', ')}`),
+  );
 }
 
 /** Returns the export named `system`, or the default export, or else the first export that is a system. */
@@ -136,9 +148,20 @@ function exportedSystem(exported: unknown): unknown {
 
 /** The members that this program needs, with their types. */
 const MEMBERS: { readonly [name in keyof System]: string } = {
-  name: 'string', protocol: 'object', mutants: 'object', workload: 'function', points: 'object', messages: 'object',
-  timers: 'object', parseSettings: 'function', parseCommand: 'function', parseJournal: 'function', inspect: 'function',
-  swarm: 'object', profiles: 'object', narrate: 'object',
+  name: 'string',
+  protocol: 'object',
+  mutants: 'object',
+  workload: 'function',
+  points: 'object',
+  messages: 'object',
+  timers: 'object',
+  parseSettings: 'function',
+  parseCommand: 'function',
+  parseJournal: 'function',
+  inspect: 'function',
+  swarm: 'object',
+  profiles: 'object',
+  narrate: 'object',
 };
 
 function missingMembers(candidate: unknown): readonly string[] {

@@ -9,7 +9,9 @@ import { syncBuiltinESMExports } from 'node:module';
 /** The error that the replaced functions throw. */
 export class ImpureError extends Error {
   constructor(what: string) {
-    super(`${what} was used in a run, so the run can't be repeated: take the time from events and random numbers from the world`);
+    super(
+      `${what} was used in a run, so the run can't be repeated: take the time from events and random numbers from the world`,
+    );
     this.name = 'ImpureError';
   }
 }

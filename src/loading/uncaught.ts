@@ -21,8 +21,10 @@ export function isReported(): boolean {
 export function guardErrors(): void {
   process.on('uncaughtException', (error: unknown) => {
     reported = true;
-    const text = userCode !== null ? `${userCode}: its code threw an error that nothing caught:\n${userErrorLine(error)}`
-      : `this is a bug in whitewater: ${error instanceof Error ? error.stack ?? error.message : String(error)}`;
+    const text =
+      userCode !== null
+        ? `${userCode}: its code threw an error that nothing caught:\n${userErrorLine(error)}`
+        : `this is a bug in whitewater: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
     process.stderr.write(`whitewater: ${text}\n`);
     process.exit(userCode === null ? EXIT.failure : EXIT.usage);
   });

@@ -21,7 +21,9 @@ export async function importUserCode(file: string, name: string): Promise<unknow
 export async function importModule(file: string, name: string): Promise<unknown> {
   divertConsole();
   noteUserCode(name);
-  const release = expectReturn(`${name}: the file can't be loaded: it ends the process, or waits for something that never happens`);
+  const release = expectReturn(
+    `${name}: the file can't be loaded: it ends the process, or waits for something that never happens`,
+  );
   try {
     return await import(pathToFileURL(file).href);
   } finally {

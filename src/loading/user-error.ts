@@ -6,7 +6,12 @@ import { shown } from '../io/invocation.ts';
 import { packageUrl } from '../io/package-files.ts';
 
 /** Parts of stack frames that belong to Node.js or to this program. */
-const NOT_OF_USER: readonly string[] = ['node:', packageUrl('dist/cli/').href, packageUrl('dist/campaign/').href, packageUrl('dist/chunks/').href];
+const NOT_OF_USER: readonly string[] = [
+  'node:',
+  packageUrl('dist/cli/').href,
+  packageUrl('dist/campaign/').href,
+  packageUrl('dist/chunks/').href,
+];
 
 /** Returns an indented line, such as `  my-system.ts:12:7: mine`. */
 export function userErrorLine(error: unknown): string {
@@ -20,7 +25,9 @@ export function userErrorLine(error: unknown): string {
  */
 export function placeOf(error: unknown): string | undefined {
   if (!(error instanceof Error)) return undefined;
-  const frames = (error.stack ?? '').split('\n').filter((line) => /^\s+at /.test(line) && !NOT_OF_USER.some((path) => line.includes(path)));
+  const frames = (error.stack ?? '')
+    .split('\n')
+    .filter((line) => /^\s+at /.test(line) && !NOT_OF_USER.some((path) => line.includes(path)));
   const [place] = frames.flatMap((frame) => /((?:file:\/\/)?\/[^()]*:\d+:\d+)\)?$/.exec(frame)?.[1] ?? []);
   return place?.startsWith('file:') === true ? fileURLToPath(place) : place;
 }

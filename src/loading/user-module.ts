@@ -34,7 +34,11 @@ async function importJavaScript(file: string, name: string): Promise<unknown> {
  * "commonjs". `npm init` creates such packages.
  */
 function isMisplacedModule(file: string): boolean {
-  return file.endsWith('.js') && /^\s*(import|export)\b/m.test(readFileSync(file, 'utf8')) && packageType(dirname(file)) === 'commonjs';
+  return (
+    file.endsWith('.js') &&
+    /^\s*(import|export)\b/m.test(readFileSync(file, 'utf8')) &&
+    packageType(dirname(file)) === 'commonjs'
+  );
 }
 
 function packageType(folder: string): unknown {

@@ -35,7 +35,9 @@ export function expectUserCode(seconds = LIMIT_S, advice?: LoopAdvice): void {
 
 function endlessLoop(seconds: number, advice: LoopAdvice | undefined): EndlessLoop {
   const message = `its code did not return for ${seconds} seconds`;
-  return advice === undefined ? new EndlessLoop(message) : Object.assign(new EndlessLoop(`${message}. ${advice.text}`), { source: advice.source });
+  return advice === undefined
+    ? new EndlessLoop(message)
+    : Object.assign(new EndlessLoop(`${message}. ${advice.text}`), { source: advice.source });
 }
 
 function isTimeout(error: unknown): boolean {
@@ -46,6 +48,7 @@ function isTimeout(error: unknown): boolean {
 function located(error: unknown): unknown {
   const place = placeOf(error);
   // An error can be frozen. Its message then stays as it is.
-  if (error instanceof Error && place !== undefined) Reflect.set(error, 'message', `${error.message} (at ${shown(place)})`);
+  if (error instanceof Error && place !== undefined)
+    Reflect.set(error, 'message', `${error.message} (at ${shown(place)})`);
   return error;
 }

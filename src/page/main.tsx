@@ -14,7 +14,11 @@ copying.textContent = COPY_SCRIPT;
 document.head.append(copying);
 
 /** Waits for the first paint, so that the user sees a text while the case runs. */
-requestAnimationFrame(() => { setTimeout(() => { void open(host); }, 0); });
+requestAnimationFrame(() => {
+  setTimeout(() => {
+    void open(host);
+  }, 0);
+});
 
 async function open(element: HTMLElement): Promise<void> {
   const loaded = await loadRun(document);
@@ -24,5 +28,8 @@ async function open(element: HTMLElement): Promise<void> {
     return;
   }
   const { view, data, system, limitation } = loaded;
-  render(<App first={{ view, index: indexRun(view), origin: null }} data={data} system={system} limitation={limitation} />, element);
+  render(
+    <App first={{ view, index: indexRun(view), origin: null }} data={data} system={system} limitation={limitation} />,
+    element,
+  );
 }

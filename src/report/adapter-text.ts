@@ -6,12 +6,16 @@ import { indented } from './terminal/wrap.ts';
 
 /** The result of one check. `replay` returns the command that shows a seed of a profile. */
 export function adapterCheckText(
-  { name, problem, advice, seen }: AdapterCheck, replay: (seen: NonNullable<AdapterCheck['seen']>) => string, width: number, paint: Paint,
+  { name, problem, advice, seen }: AdapterCheck,
+  replay: (seen: NonNullable<AdapterCheck['seen']>) => string,
+  width: number,
+  paint: Paint,
 ): string {
   if (problem === null) return `${paint.good('ok    ')} ${name}`;
   return [
     `${paint.bad('WRONG ')} ${name}`,
-    ...indented(printable(problem), width), ...indented(advice, width).map((line) => paint.dim(line)),
+    ...indented(printable(problem), width),
+    ...indented(advice, width).map((line) => paint.dim(line)),
     ...(seen === undefined ? [] : [`    ${paint.command(replay(seen))}`]),
   ].join('\n');
 }

@@ -38,27 +38,63 @@ export class EventLog {
       this.note(moment, `${what} ${details.map(exact).join(' ')}`);
     };
     return {
-      phase: (name) => { note(`the ${name} phase begins`); },
-      fault: (action, subject) => { note('fault', action, subject); },
-      booted: (node, _state, recovered) => { note(`node ${node} boots on`, recovered); },
-      refused: (node, reason) => { note(`node ${node} refuses to run:`, reason); },
-      crashed: (node, kept) => { note(`node ${node} crashes`, kept); },
-      paused: (node, untilUs) => { note(`node ${node} pauses until`, untilUs); },
-      retired: (node) => { note(`node ${node} is switched off for good`); },
-      stepped: (node, event, effects) => { this.step(moment, node, event, effects); },
-      persisted: (node, _delta, _then, length) => { note(`node ${node} writes, its journal now has the length`, length); },
-      durable: (node, length) => { note(`node ${node} has made durable`, length); },
-      sent: (from, to, message) => { note(`node ${from} sends to node ${to}`, message); },
-      undelivered: (from, to, message, reason) => { note(`from node ${from} to node ${to} is ${reason}`, message); },
-      duplicated: (from, to, message) => { note(`from node ${from} to node ${to} is duplicated`, message); },
+      phase: (name) => {
+        note(`the ${name} phase begins`);
+      },
+      fault: (action, subject) => {
+        note('fault', action, subject);
+      },
+      booted: (node, _state, recovered) => {
+        note(`node ${node} boots on`, recovered);
+      },
+      refused: (node, reason) => {
+        note(`node ${node} refuses to run:`, reason);
+      },
+      crashed: (node, kept) => {
+        note(`node ${node} crashes`, kept);
+      },
+      paused: (node, untilUs) => {
+        note(`node ${node} pauses until`, untilUs);
+      },
+      retired: (node) => {
+        note(`node ${node} is switched off for good`);
+      },
+      stepped: (node, event, effects) => {
+        this.step(moment, node, event, effects);
+      },
+      persisted: (node, _delta, _then, length) => {
+        note(`node ${node} writes, its journal now has the length`, length);
+      },
+      durable: (node, length) => {
+        note(`node ${node} has made durable`, length);
+      },
+      sent: (from, to, message) => {
+        note(`node ${from} sends to node ${to}`, message);
+      },
+      undelivered: (from, to, message, reason) => {
+        note(`from node ${from} to node ${to} is ${reason}`, message);
+      },
+      duplicated: (from, to, message) => {
+        note(`from node ${from} to node ${to} is duplicated`, message);
+      },
       applied: (node, index, command, stateHash, tookEffect) => {
         note(`node ${node} applies${tookEffect ? '' : ' without effect'}`, index, command, stateHash);
       },
-      invoked: (client, operation, command) => { note(`client ${client} invokes`, operation, command); },
-      attempted: (client, operation, request, node) => { note(`client ${client} asks node ${node}`, operation, request); },
-      replied: (node, request, answer) => { note(`node ${node} answers`, request, answer); },
-      returned: (client, operation, answer) => { note(`client ${client} has its answer`, operation, answer); },
-      ended: (calm) => { note('the run ends', calm); },
+      invoked: (client, operation, command) => {
+        note(`client ${client} invokes`, operation, command);
+      },
+      attempted: (client, operation, request, node) => {
+        note(`client ${client} asks node ${node}`, operation, request);
+      },
+      replied: (node, request, answer) => {
+        note(`node ${node} answers`, request, answer);
+      },
+      returned: (client, operation, answer) => {
+        note(`client ${client} has its answer`, operation, answer);
+      },
+      ended: (calm) => {
+        note('the run ends', calm);
+      },
     };
   };
 
@@ -80,7 +116,8 @@ export class EventLog {
   hiddenDifference(first: Outcome, second: Outcome): Difference | null {
     const { digest, events, virtualUs } = first;
     if (digest === second.digest && events === second.events && exact(first) === exact(second)) return null;
-    const told = (outcome: Outcome): string => `in a way that no event shows: ${outcome.verdict}, digest ${outcome.digest}`;
+    const told = (outcome: Outcome): string =>
+      `in a way that no event shows: ${outcome.verdict}, digest ${outcome.digest}`;
     return { event: events, virtualUs, first: told(first), second: told(second) };
   }
 

@@ -15,15 +15,20 @@ const spreadSchema = z.object({
    * The confidence interval of the median. Null if an end is higher than all known values. `confidence` is
    * between 0 and 1.
    */
-  low: whole.nullable(), high: whole.nullable(), confidence: z.number(),
+  low: whole.nullable(),
+  high: whole.nullable(),
+  confidence: z.number(),
   /** Null if a trial found nothing. */
   max: whole.nullable(),
   /** The number of trials, and how many of them found the mutant. `values` are theirs, in ascending order. */
-  trials: whole, kills: whole, values: z.array(whole),
+  trials: whole,
+  kills: whole,
+  values: z.array(whole),
 });
 
 const classFiguresSchema = z.object({
-  seedsToKill: spreadSchema, eventsToKill: spreadSchema,
+  seedsToKill: spreadSchema,
+  eventsToKill: spreadSchema,
   /** The checker that was most often the first of its class. Null if none reported anything. */
   by: text.nullable(),
   /**
@@ -41,7 +46,9 @@ export const mutantFiguresSchema = z.object({
   killed: z.boolean(),
   /** The checker that was most often the first to report it. */
   by: text.nullable(),
-  rule: classFiguresSchema, outcome: classFiguresSchema, client: classFiguresSchema,
+  rule: classFiguresSchema,
+  outcome: classFiguresSchema,
+  client: classFiguresSchema,
 });
 
 export type Spread = DocumentOf<typeof spreadSchema>;

@@ -24,7 +24,11 @@ export type Trial = { readonly [name in CheckerClass]: Kill | null };
 
 /** `sought` is the class at which a trial ends. */
 export function figuresOf(trials: readonly Trial[], sought: CheckerClass = 'outcome'): MutantFigures {
-  const [rule, outcome, client] = [classFigures(trials, 'rule'), classFigures(trials, 'outcome'), classFigures(trials, 'client')];
+  const [rule, outcome, client] = [
+    classFigures(trials, 'rule'),
+    classFigures(trials, 'outcome'),
+    classFigures(trials, 'client'),
+  ];
   const found = { rule, outcome, client }[sought];
   const killed = trials.length > 0 && found.seedsToKill.kills === trials.length;
   return { killed, by: found.by, rule, outcome, client };
@@ -32,7 +36,9 @@ export function figuresOf(trials: readonly Trial[], sought: CheckerClass = 'outc
 
 /** The first violation that counts for this class. Violations of class `client` also count as `outcome`. */
 export function firstOf(violations: readonly Violation[], name: CheckerClass): Violation | undefined {
-  return violations.find((violation) => violation.class === name || (name === 'outcome' && violation.class === 'client'));
+  return violations.find(
+    (violation) => violation.class === name || (name === 'outcome' && violation.class === 'client'),
+  );
 }
 
 /** Whether there is a violation of this class or a more severe one. */
@@ -44,8 +50,14 @@ function classFigures(trials: readonly Trial[], name: CheckerClass): ClassFigure
   const kills = trials.map((trial) => trial[name]).filter((kill) => kill !== null);
   const first = byFrequency(kills.map((kill) => kill.by));
   return {
-    seedsToKill: spread(kills.map(({ seeds }) => seeds), trials.length),
-    eventsToKill: spread(kills.map(({ events }) => events), trials.length),
+    seedsToKill: spread(
+      kills.map(({ seeds }) => seeds),
+      trials.length,
+    ),
+    eventsToKill: spread(
+      kills.map(({ events }) => events),
+      trials.length,
+    ),
     by: first[0]?.[0] ?? null,
     first,
   };
@@ -57,8 +69,14 @@ function spread(known: readonly number[], trials: number): Spread {
   const ranked = (rank: number): number | null => values[rank - 1] ?? null;
   const { low, high, confidence } = confidenceInterval(trials);
   return {
-    median: ranked(Math.ceil(trials / 2)), low: ranked(low), high: ranked(high), confidence, max: ranked(trials),
-    trials, kills: values.length, values,
+    median: ranked(Math.ceil(trials / 2)),
+    low: ranked(low),
+    high: ranked(high),
+    confidence,
+    max: ranked(trials),
+    trials,
+    kills: values.length,
+    values,
   };
 }
 

@@ -74,7 +74,9 @@ export function compare(testCase: Case, outcome: Outcome): ExpectationResult | n
   const { expect } = testCase;
   if (expect === undefined) return null;
   const { checker, signature, digest } = expect;
-  const shown = signature === null ? outcome.verdict === 'passed'
-    : outcome.violations.some((violation) => violation.signature === signature);
+  const shown =
+    signature === null
+      ? outcome.verdict === 'passed'
+      : outcome.violations.some((violation) => violation.signature === signature);
   return { checker, signature, shown, sameDigest: outcome.digest === digest };
 }

@@ -79,15 +79,15 @@ function driveToEnd({ simulator, protocol, inspection: { violations } }: Running
   const stops = (): boolean => moment.event >= pauseAt || (violations.length > 0 && isOver());
   do {
     pauseAt = moment.event + EVENTS_WITHIN_LIMIT;
-    withinTimeLimit(() => { drive(simulator, protocol, Infinity, stops); });
+    withinTimeLimit(() => {
+      drive(simulator, protocol, Infinity, stops);
+    });
   } while (moment.event >= pauseAt && !isOver());
   simulator.finish(false);
 }
 
 /** Creates a run and stops before its first event. */
-export function prepare(
-  testCase: Case, system: System, choices: Choices, watchers: readonly Watcher[],
-): Running {
+export function prepare(testCase: Case, system: System, choices: Choices, watchers: readonly Watcher[]): Running {
   const mutant = testCase.plan.mutant === undefined ? undefined : findVariant(system, testCase.plan.mutant);
   assert(testCase.plan.mutant === undefined || mutant !== undefined, 'no such mutant', testCase.plan.mutant);
   const settings = system.parseSettings(testCase.plan.settings);
@@ -96,7 +96,9 @@ export function prepare(
   assert(workload.ok, 'the mix does not fit the system', testCase.plan.workload.mix);
   const effective = mutant?.settings?.(settings.value) ?? settings.value;
   let tookEffect = 0;
-  const counted = mutant?.counted?.(() => { tookEffect++; });
+  const counted = mutant?.counted?.(() => {
+    tookEffect++;
+  });
   const subject = {
     protocol: counted ?? mutant?.protocol ?? system.protocol,
     workload: workload.value,
@@ -107,14 +109,24 @@ export function prepare(
     corrupt: (record: unknown, ordinal: number): unknown => system.corrupt?.(record, ordinal) ?? null,
   };
   let inspection: Inspection | undefined;
-  const simulator = new Simulator(testCase.plan, subject, choices, (moment) => {
-    const made = system.inspect(effective, moment);
-    inspection = made;
-    return [made.observer, ...watchers.map((watcher) => watcher(moment, made))];
-  }, testCase.choices.reseed, testCase.maxEvents);
+  const simulator = new Simulator(
+    testCase.plan,
+    subject,
+    choices,
+    (moment) => {
+      const made = system.inspect(effective, moment);
+      inspection = made;
+      return [made.observer, ...watchers.map((watcher) => watcher(moment, made))];
+    },
+    testCase.choices.reseed,
+    testCase.maxEvents,
+  );
   assert(inspection !== undefined, 'a simulator makes its observers at once');
   return {
-    plan: testCase.plan, simulator, protocol: subject.protocol, inspection,
+    plan: testCase.plan,
+    simulator,
+    protocol: subject.protocol,
+    inspection,
     ...(counted === undefined ? {} : { tookEffect: () => tookEffect }),
   };
 }
@@ -130,7 +142,10 @@ function parseJournals(plan: Plan, system: System): ReadonlyMap<NodeId, readonly
 }
 
 export function makeChoices(plan: Plan, table: ChoiceTable): Choices {
-  const fallback = table.fallback === 'seeded' ? new SeededChoices(plan.seed) : new CalmChoices(plan.nodes, table.fallback === 'still');
+  const fallback =
+    table.fallback === 'seeded'
+      ? new SeededChoices(plan.seed)
+      : new CalmChoices(plan.nodes, table.fallback === 'still');
   return Object.keys(table.overrides).length === 0 ? fallback : scriptedChoices(table.overrides, fallback);
 }
 
@@ -171,7 +186,12 @@ function wholeNumbers(measures: readonly Measure[]): readonly Measure[] {
  * system. An error can have a member `source`, which names the rule that was broken.
  */
 export function violationOf(error: unknown, { acting, moment }: Simulator): Violation {
-  const kind = error instanceof AssertionError ? `${error.name}: ${error.condition}` : error instanceof Error ? error.name : 'unknown';
+  const kind =
+    error instanceof AssertionError
+      ? `${error.name}: ${error.condition}`
+      : error instanceof Error
+        ? error.name
+        : 'unknown';
   const what = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   // An endless loop has no place in the code that could be shown.
   const when = error instanceof EndlessLoop ? ` (at ${moment.nowUs / 1000} ms of virtual time)` : '';
@@ -181,8 +201,14 @@ export function violationOf(error: unknown, { acting, moment }: Simulator): Viol
     class: 'outcome',
     clause,
     signature: `no-exception/${clause}[${kind}]`,
-    message: acting === null ? `The workload, an observer or the world itself threw ${what}` : `Node ${acting} threw ${what}${when}`,
-    source: error instanceof Error && 'source' in error ? String(error.source) : 'src/protocol.ts: a node answers every event with effects',
+    message:
+      acting === null
+        ? `The workload, an observer or the world itself threw ${what}`
+        : `Node ${acting} threw ${what}${when}`,
+    source:
+      error instanceof Error && 'source' in error
+        ? String(error.source)
+        : 'src/protocol.ts: a node answers every event with effects',
     node: acting,
     event: moment.event,
     timeUs: moment.nowUs,

@@ -32,11 +32,21 @@ export class StateAt {
       if (moment.event <= this.event) this.byNode.set(node, { node, since: moment.event, lines: lines() });
     };
     return {
-      booted: (node, state) => { keep(node, () => this.narrate.state(state)); },
-      stepped: (node, _event, _effects, state) => { keep(node, () => this.narrate.state(state)); },
-      crashed: (node) => { keep(node, () => ['is down: it has crashed']); },
-      retired: (node) => { keep(node, () => ['is switched off for good']); },
-      refused: (node, reason) => { keep(node, () => [`refuses to run: ${reason}`]); },
+      booted: (node, state) => {
+        keep(node, () => this.narrate.state(state));
+      },
+      stepped: (node, _event, _effects, state) => {
+        keep(node, () => this.narrate.state(state));
+      },
+      crashed: (node) => {
+        keep(node, () => ['is down: it has crashed']);
+      },
+      retired: (node) => {
+        keep(node, () => ['is switched off for good']);
+      },
+      refused: (node, reason) => {
+        keep(node, () => [`refuses to run: ${reason}`]);
+      },
     };
   };
 

@@ -91,6 +91,11 @@ export function checkMutant(system: System, id: string): void {
 function systemOf(plan: Pick<Plan, 'system'>, given: System | undefined): System {
   const system = given ?? findSystem(plan.system);
   assert(system !== undefined, 'no system of this name is registered; give your own (`{ system }`)', plan.system);
-  assert(system.name === plan.system, 'the Plan is one of another system: its own, the one given', plan.system, system.name);
+  assert(
+    system.name === plan.system,
+    'the Plan is one of another system: its own, the one given',
+    plan.system,
+    system.name,
+  );
   return system;
 }

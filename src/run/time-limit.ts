@@ -11,7 +11,9 @@ export class EndlessLoop extends Error {
 /** Runs a part of a run. Throws an `EndlessLoop` if it does not return. */
 type Limited = (part: () => void) => void;
 
-let limited: Limited = (part) => { part(); };
+let limited: Limited = (part) => {
+  part();
+};
 
 export function setTimeLimit(run: Limited): void {
   limited = run;

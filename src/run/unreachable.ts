@@ -11,16 +11,20 @@ import { enumerated } from '../system-interface/words.ts';
  */
 export function whyUnreachable(needs: Needs | undefined, profile: Profile, nodes?: number): string | null {
   const { faults, features, sizes } = needs ?? {};
-  const kinds = [...profile.faults, ...profile.rarely ?? [], ...profile.always ?? []];
-  const strikes = kinds.includes('attack') ? [...kinds, ...profile.attacksWith ?? []] : kinds;
+  const kinds = [...profile.faults, ...(profile.rarely ?? []), ...(profile.always ?? [])];
+  const strikes = kinds.includes('attack') ? [...kinds, ...(profile.attacksWith ?? [])] : kinds;
   if (faults !== undefined && !faults.some((kind) => strikes.includes(kind))) {
     return `it needs ${enumerated([...new Set(faults)], 'or')}, which the profile ${profile.name} does not include`;
   }
   const lacking = (features ?? []).filter((feature) => profile.features?.includes(feature) === false);
-  if (lacking.length > 0) return `it needs ${enumerated([...new Set(lacking)], 'and')}, which the profile ${profile.name} does not use`;
+  if (lacking.length > 0)
+    return `it needs ${enumerated([...new Set(lacking)], 'and')}, which the profile ${profile.name} does not use`;
   const drawn = nodes === undefined ? profile.sizes : [nodes];
   if (sizes !== undefined && !sizes.some((size) => drawn.includes(size))) {
-    const which = nodes === undefined ? `the profile ${profile.name} has ${enumerated([...new Set(drawn)], 'or')}` : `there are ${nodes}`;
+    const which =
+      nodes === undefined
+        ? `the profile ${profile.name} has ${enumerated([...new Set(drawn)], 'or')}`
+        : `there are ${nodes}`;
     return `it needs ${enumerated([...new Set(sizes)], 'or')} nodes, but ${which}`;
   }
   return null;

@@ -73,7 +73,9 @@ export class VirtualMachine implements Machine {
   print(stream: 1 | 2, bytes: Uint8Array): void {
     this.printed += bytes.length;
     if (this.printed > MOST_PRINTED_MIB * 1024 * 1024) {
-      throw new ProgramError(`printed more than ${MOST_PRINTED_MIB} MiB without waiting for anything, probably in a loop that never ends`);
+      throw new ProgramError(
+        `printed more than ${MOST_PRINTED_MIB} MiB without waiting for anything, probably in a loop that never ends`,
+      );
     }
     this.owner.print(stream, bytes);
   }

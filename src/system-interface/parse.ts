@@ -8,7 +8,11 @@ import type { Parsed, Problem } from './system.ts';
 const MOST_PROBLEMS = 20;
 
 const EXPECTED: { readonly [type: string]: string } = {
-  int: 'a whole number', number: 'a number', string: 'a string', array: 'a list', object: 'an object',
+  int: 'a whole number',
+  number: 'a number',
+  string: 'a string',
+  array: 'a list',
+  object: 'an object',
   boolean: 'true or false',
 };
 
@@ -29,8 +33,11 @@ export function parsedBy<T>(schema: z.ZodType<T>, input: unknown): Parsed<T> {
  * if it does not fit them. After the first problem, `check` is not called again, because the previous
  * elements are incomplete.
  */
-export function parsedEach<T>(inputs: readonly unknown[], parse: (input: unknown) => Parsed<T>,
-  check: (element: T) => Problem | null): Parsed<readonly T[]> {
+export function parsedEach<T>(
+  inputs: readonly unknown[],
+  parse: (input: unknown) => Parsed<T>,
+  check: (element: T) => Problem | null,
+): Parsed<readonly T[]> {
   const elements: T[] = [];
   const problems: Problem[] = [];
   for (let i = 0; i < inputs.length && problems.length < MOST_PROBLEMS; i++) {
@@ -82,7 +89,11 @@ function problemOf(issue: z.core.$ZodIssue, input: unknown): Problem {
     return { path: pathText(path), problem: 'is not known here', value: memberAt(input, path) };
   }
   const value = memberAt(input, issue.path);
-  return { path: pathText(issue.path), problem: issue.code === 'invalid_type' ? typeProblem(issue.expected, value) : issue.message, value };
+  return {
+    path: pathText(issue.path),
+    problem: issue.code === 'invalid_type' ? typeProblem(issue.expected, value) : issue.message,
+    value,
+  };
 }
 
 /** Says which type a value must have, or that the value is missing. */

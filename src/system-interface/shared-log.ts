@@ -24,9 +24,7 @@ export class SharedLog<Entry> {
    * where `entryAt` returns the new entries. The result is this object itself unless an entry was
    * overwritten. `firstIndex` is the first index that the node still has; earlier entries may be omitted.
    */
-  changed(
-    from: number, last: number, firstIndex: number, entryAt: (index: number) => Entry,
-  ): SharedLog<Entry> {
+  changed(from: number, last: number, firstIndex: number, entryAt: (index: number) => Entry): SharedLog<Entry> {
     const end = this.first + this.entries.length;
     if (from > end || firstIndex < this.first) {
       return new SharedLog<Entry>(firstIndex).changed(firstIndex, last, firstIndex, entryAt);

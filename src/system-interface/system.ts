@@ -128,8 +128,7 @@ export interface System<V extends Vocabulary = Vocabulary> {
 
 /** The result of parsing unknown input. */
 export type Parsed<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly problems: readonly Problem[] };
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problems: readonly Problem[] };
 
 export interface Problem {
   /**
@@ -373,8 +372,17 @@ export interface Profile<V extends Vocabulary = Vocabulary> {
 }
 
 /** What profiles turn on and off: each name under which a type of fault is drawn, settings of the world, and attacks. */
-export type FaultKind = DrawnKind | 'loss' | 'duplication' | 'heavy-tail' | 'torn-write' | 'lost-write'
-  | 'client-loss' | 'client-duplication' | 'client-partition' | 'attack';
+export type FaultKind =
+  | DrawnKind
+  | 'loss'
+  | 'duplication'
+  | 'heavy-tail'
+  | 'torn-write'
+  | 'lost-write'
+  | 'client-loss'
+  | 'client-duplication'
+  | 'client-partition'
+  | 'attack';
 
 /**
  * Describes what happens in a run. Each text is a half sentence that starts with a verb, such as

@@ -44,7 +44,13 @@ export function plan(options: PlanOptions = {}): Arbitrary<TestPlan> {
   const { system = raftSystem, profile: name, nodes, mutant } = options;
   const { stopAt = TEST_STOP_AT, mostAttempts = 20_000 } = options;
   const profile = findProfile(system, name);
-  const hint = profile === undefined ? suggestion(name ?? '', system.profiles.map((known) => known.name)) : null;
+  const hint =
+    profile === undefined
+      ? suggestion(
+          name ?? '',
+          system.profiles.map((known) => known.name),
+        )
+      : null;
   assert(profile !== undefined, `${system.name} has no such profile`, name, hint);
   if (mutant !== undefined) checkMutant(system, mutant);
   const isCount = nodes === undefined || (Number.isInteger(nodes) && nodes >= 1 && nodes <= LIMITS.initialMembers);
@@ -118,7 +124,11 @@ class PlanArbitrary extends Arbitrary<TestPlan> {
     if (violation === undefined) return null;
     // Each run ends at the first violation of this class.
     const aimed: Case = { ...testCase, stopAt: stopAt === 'end' ? stopAt : violation.class };
-    const { case: smallest, attempts, complete } = shrinkCase({ violation, testCase: aimed, outcome }, system, mostAttempts);
+    const {
+      case: smallest,
+      attempts,
+      complete,
+    } = shrinkCase({ violation, testCase: aimed, outcome }, system, mostAttempts);
     if (smallest === null) return null;
     const remark = complete ? '' : `(shrinking reached its bound of ${attempts} attempts: mostAttempts)\n`;
     const shrunk = planOf(smallest);

@@ -3,16 +3,26 @@ import { assert, at, present, unreachable } from '../../src/base/assert.ts';
 
 describe('an assertion', () => {
   test('that holds says nothing', () => {
-    expect(() => { assert(true, 'never'); }).not.toThrow();
+    expect(() => {
+      assert(true, 'never');
+    }).not.toThrow();
   });
 
   test('that fails prints the values that it was given, whatever they are', () => {
-    expect(() => { assert(false, 'broken', 1, 'two', { three: [3] }, null, undefined, () => 4); })
-      .toThrow(expect.objectContaining({ condition: 'broken', message: 'broken: 1, two, {"three":[3]}, null, undefined, function' }));
+    expect(() => {
+      assert(false, 'broken', 1, 'two', { three: [3] }, null, undefined, () => 4);
+    }).toThrow(
+      expect.objectContaining({
+        condition: 'broken',
+        message: 'broken: 1, two, {"three":[3]}, null, undefined, function',
+      }),
+    );
   });
 
   test('that fails without values prints its message alone', () => {
-    expect(() => { assert(false, 'broken'); }).toThrow(/^broken$/);
+    expect(() => {
+      assert(false, 'broken');
+    }).toThrow(/^broken$/);
   });
 });
 

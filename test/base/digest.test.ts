@@ -51,9 +51,11 @@ describe('a digest', () => {
   });
 
   test.prop([fc.array(word), word, fc.nat(31), fc.array(word, { maxLength: 20 })])(
-    'once different stays different: no equal words that follow hide a changed bit', (before, a, bit, after) => {
+    'once different stays different: no equal words that follow hide a changed bit',
+    (before, a, bit, after) => {
       expect(digestOf([...before, a, ...after])).not.toBe(digestOf([...before, a ^ (1 << bit), ...after]));
-    });
+    },
+  );
 
   test('changes about half of its bits when one bit of one word changes', () => {
     let sum = 0;

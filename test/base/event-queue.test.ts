@@ -15,8 +15,12 @@ interface Item {
 
 describe('the event queue', () => {
   // The first items make the queue so long that later ones wait in its heap.
-  test.prop([fc.array(fc.nat(5), { maxLength: 200, size: 'max' }), fc.array(operation, { maxLength: 400, size: 'max' })])(
-    'gives what a sorted list would: by time, then as pushed, with what was pushed ahead before the rest of its time', (first, operations) => {
+  test.prop([
+    fc.array(fc.nat(5), { maxLength: 200, size: 'max' }),
+    fc.array(operation, { maxLength: 400, size: 'max' }),
+  ])(
+    'gives what a sorted list would: by time, then as pushed, with what was pushed ahead before the rest of its time',
+    (first, operations) => {
       const queue = new EventQueue<number>();
       const model: Item[] = [];
       let tasks = 0;
@@ -42,7 +46,8 @@ describe('the event queue', () => {
         expect(queue.length).toBe(model.length);
         expect(queue.nextTimeUs).toBe(model[0]?.timeUs ?? Infinity);
       }
-    });
+    },
+  );
 
   test('remembers who pushed what', () => {
     const queue = new EventQueue<string>();

@@ -10,7 +10,7 @@ function draws(stream: Stream, count = 20): readonly number[] {
 }
 
 describe('a stream', () => {
-  test.prop([name])('has the numbers of seedrandom\'s Alea', (seed) => {
+  test.prop([name])("has the numbers of seedrandom's Alea", (seed) => {
     const generator = alea(seed, { state: true });
     expect(draws(new Stream(seed), 2000)).toEqual(Array.from({ length: 2000 }, () => generator() * 0x1_0000_0000));
   });
@@ -42,7 +42,9 @@ describe('a stream', () => {
   // alea() and alea(undefined) are silently one fixed stream; alea(7) is alea('7').
   test('without a name is an error', () => {
     expect(() => new Stream('')).toThrow('a stream needs a name');
-    expect(() => { new Stream('a').rename(''); }).toThrow('a stream needs a name');
+    expect(() => {
+      new Stream('a').rename('');
+    }).toThrow('a stream needs a name');
   });
 
   test('renamed goes on as the other, and remembers what it drew', () => {
@@ -71,13 +73,16 @@ describe('a stream', () => {
     }
   });
 
-  test.prop([name, fc.integer({ min: -1e9, max: 1e9 }), fc.nat(4e9)])('between two numbers stays between them', (text, min, span) => {
-    const stream = new Stream(text);
-    for (let i = 0; i < 50; i++) {
-      const value = stream.between(min, min + span);
-      expect(Number.isInteger(value) && value >= min && value <= min + span).toBe(true);
-    }
-  });
+  test.prop([name, fc.integer({ min: -1e9, max: 1e9 }), fc.nat(4e9)])(
+    'between two numbers stays between them',
+    (text, min, span) => {
+      const stream = new Stream(text);
+      for (let i = 0; i < 50; i++) {
+        const value = stream.between(min, min + span);
+        expect(Number.isInteger(value) && value >= min && value <= min + span).toBe(true);
+      }
+    },
+  );
 
   test('hits every number of a small range, about equally often', () => {
     const stream = new Stream('fair');
@@ -102,8 +107,12 @@ describe('a stream', () => {
 
   test('consumes one draw for each decision, whatever it is', () => {
     const decisions: readonly ((stream: Stream) => unknown)[] = [
-      (stream) => stream.below(1), (stream) => stream.below(7), (stream) => stream.between(5, 5),
-      (stream) => stream.chance(0), (stream) => stream.chance(1_000_000), (stream) => stream.pick(['a', 'b', 'c']),
+      (stream) => stream.below(1),
+      (stream) => stream.below(7),
+      (stream) => stream.between(5, 5),
+      (stream) => stream.chance(0),
+      (stream) => stream.chance(1_000_000),
+      (stream) => stream.pick(['a', 'b', 'c']),
     ];
     for (const decide of decisions) {
       const stream = new Stream('a');

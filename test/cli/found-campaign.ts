@@ -5,7 +5,15 @@ import { join } from 'node:path';
 import type { CampaignRecord } from '../../src/campaign/results/record.ts';
 import { type Ended, folder, whitewater } from './program.ts';
 
-export const FEW_SEEDS = ['campaign', '--break', 'commit-prior-term', '--seeds', '3', '--shrink-attempts', '0'] as const;
+export const FEW_SEEDS = [
+  'campaign',
+  '--break',
+  'commit-prior-term',
+  '--seeds',
+  '3',
+  '--shrink-attempts',
+  '0',
+] as const;
 
 interface Found {
   readonly path: string;

@@ -20,27 +20,85 @@ const quick = (): readonly string[] => ['--seeds', '2', '--jobs', '1', '--out', 
 describe('options have the names and the meaning of Maelstrom', () => {
   test('they are settings of the plan', async () => {
     const file = written({ 'echo.cjs': ECHO });
-    const { code, campaign } = await whitewater('maelstrom', '-w', 'echo', '--bin', file, '--node-count', '3', '--time-limit', '2', '--rate', '30',
-      '--latency', '20', '--nemesis', 'partition, pause', '--topology', 'line', '--json', ...quick());
+    const { code, campaign } = await whitewater(
+      'maelstrom',
+      '-w',
+      'echo',
+      '--bin',
+      file,
+      '--node-count',
+      '3',
+      '--time-limit',
+      '2',
+      '--rate',
+      '30',
+      '--latency',
+      '20',
+      '--nemesis',
+      'partition, pause',
+      '--topology',
+      'line',
+      '--json',
+      ...quick(),
+    );
     expect([code, campaign.profile, campaign.seeds, Math.floor(campaign.virtualSeconds)]).toEqual([0, 'echo', 2, 4]);
     expect(campaign.sometimes['a client was answered']).toBeGreaterThan(2 * 2 * 30 * 0.7);
   });
 
   test('commands written for Maelstrom work', async () => {
     const file = written({ 'echo.cjs': ECHO });
-    const { code, stderr } = await whitewater('maelstrom', 'test', '-w', 'echo', '--bin', file, '--node-count', '1', '--time-limit', '2',
-      '--availability', 'total', '--log-stderr', '--nemesis-interval', '5', ...quick());
+    const { code, stderr } = await whitewater(
+      'maelstrom',
+      'test',
+      '-w',
+      'echo',
+      '--bin',
+      file,
+      '--node-count',
+      '1',
+      '--time-limit',
+      '2',
+      '--availability',
+      'total',
+      '--log-stderr',
+      '--nemesis-interval',
+      '5',
+      ...quick(),
+    );
     expect(code).toBe(0);
     expect(stderr).toMatch(/--log-stderr has no effect: replay --trace shows.*\n--nemesis-interval has no effect/);
   });
 
-  test.each([['--node-count', '1'], ['--latency', '400']])('%s %s does not change the rate', async (...option) => {
-    const { campaign } = await whitewater('maelstrom', '-w', 'echo', written({ 'echo.cjs': ECHO }), ...option, '--json', ...quick());
+  test.each([
+    ['--node-count', '1'],
+    ['--latency', '400'],
+  ])('%s %s does not change the rate', async (...option) => {
+    const { campaign } = await whitewater(
+      'maelstrom',
+      '-w',
+      'echo',
+      written({ 'echo.cjs': ECHO }),
+      ...option,
+      '--json',
+      ...quick(),
+    );
     expect(campaign.sometimes['a client received echo_ok']).toBeGreaterThan(2 * 10 * 20 * 0.7);
   });
 
   test('a rate that the clients cannot reach is reported, and the advice reaches it', async () => {
-    const words = ['maelstrom', '-w', 'echo', written({ 'echo.cjs': ECHO }), '--rate', '1000', '--node-count', '3', '--time-limit', '1', '--json'];
+    const words = [
+      'maelstrom',
+      '-w',
+      'echo',
+      written({ 'echo.cjs': ECHO }),
+      '--rate',
+      '1000',
+      '--node-count',
+      '3',
+      '--time-limit',
+      '1',
+      '--json',
+    ];
     const { stderr } = await whitewater(...words, ...quick());
     const [, concurrency = ''] = /--rate 1000 will not be reached.*--concurrency (\d+)/.exec(stderr) ?? [];
     const advised = await whitewater(...words, '--concurrency', concurrency, ...quick());
@@ -50,24 +108,72 @@ describe('options have the names and the meaning of Maelstrom', () => {
 
   test('a node that answers within five seconds is available', async () => {
     const file = written({ 'echo.cjs': ECHO.replace('console.log(', 'setTimeout(console.log, 1500, ') });
-    const { code } = await whitewater('maelstrom', '-w', 'echo', file, '--availability', 'total', '--seeds', '4', '--jobs', '1', '--out', folder());
+    const { code } = await whitewater(
+      'maelstrom',
+      '-w',
+      'echo',
+      file,
+      '--availability',
+      'total',
+      '--seeds',
+      '4',
+      '--jobs',
+      '1',
+      '--out',
+      folder(),
+    );
     expect(code).toBe(0);
   });
 
-  test.each([['read-uncommitted,read-committed', 0], ['read-committed,strict-serializable', 1]])('each of %s is checked', async (levels, expected) => {
-    const file = written({ 'alone.cjs': programWith(`const store = new Map();
-      on.txn = ({ txn }) => ({ txn: txn.map(([f, k, v]) => [f, k, (f === 'w' ? store.set(k, v) : store).get(k) ?? null]) });`) });
-    const { code } = await whitewater('maelstrom', '-w', 'txn-rw-register', file, '--consistency-models', levels, '--shrink-attempts', '0', ...quick());
+  test.each([
+    ['read-uncommitted,read-committed', 0],
+    ['read-committed,strict-serializable', 1],
+  ])('each of %s is checked', async (levels, expected) => {
+    const file = written({
+      'alone.cjs': programWith(`const store = new Map();
+      on.txn = ({ txn }) => ({ txn: txn.map(([f, k, v]) => [f, k, (f === 'w' ? store.set(k, v) : store).get(k) ?? null]) });`),
+    });
+    const { code } = await whitewater(
+      'maelstrom',
+      '-w',
+      'txn-rw-register',
+      file,
+      '--consistency-models',
+      levels,
+      '--shrink-attempts',
+      '0',
+      ...quick(),
+    );
     expect(code).toBe(expected);
   });
 
   test('a cluster can have 30 nodes', async () => {
-    const { code, stdout } = await whitewater('maelstrom', '-w', 'echo', written({ 'echo.cjs': ECHO }), '--node-count', '30', '--time-limit', '1', ...quick());
+    const { code, stdout } = await whitewater(
+      'maelstrom',
+      '-w',
+      'echo',
+      written({ 'echo.cjs': ECHO }),
+      '--node-count',
+      '30',
+      '--time-limit',
+      '1',
+      ...quick(),
+    );
     expect([code, stdout]).toEqual([0, expect.stringContaining('2 passed')]);
   });
 
   test('the advice repeats them', async () => {
-    const { stdout } = await whitewater('maelstrom', '-w', 'echo', written({ 'echo.cjs': ECHO }), '--rate', '10', '--nemesis', 'partition', ...quick());
+    const { stdout } = await whitewater(
+      'maelstrom',
+      '-w',
+      'echo',
+      written({ 'echo.cjs': ECHO }),
+      '--rate',
+      '10',
+      '--nemesis',
+      'partition',
+      ...quick(),
+    );
     expect(stdout).toMatch(/maelstrom --workload echo --rate 10 --nemesis partition \S+echo\.cjs --from 2 --time 10m/);
   });
 
@@ -105,12 +211,16 @@ describe('a file that is no node', () => {
     writeFileSync(join(place, 'notes'), 'no program');
     chmodSync(join(place, 'notes'), 0o644);
     expect(await refused(join(place, 'node'))).toMatch(/this is a folder; give the program in it/);
-    expect(await refused(join(place, 'main.go'))).toMatch(/this is source code; build it with: GOOS=js GOARCH=wasm go build -o node\.wasm \./);
+    expect(await refused(join(place, 'main.go'))).toMatch(
+      /this is source code; build it with: GOOS=js GOARCH=wasm go build -o node\.wasm \./,
+    );
     expect(await refused(join(place, 'notes'))).toMatch(/can't be executed; make it executable with chmod \+x/);
   });
 
   test('has an error of syntax', async () => {
-    expect(await refused(written({ 'node.js': 'const a = ;' }))).toMatch(/^whitewater: \S+node\.js: it can't be loaded:\n {2}node\.js:1:11: Unexpected ";"/);
+    expect(await refused(written({ 'node.js': 'const a = ;' }))).toMatch(
+      /^whitewater: \S+node\.js: it can't be loaded:\n {2}node\.js:1:11: Unexpected ";"/,
+    );
   });
 
   test.each(['with (Math) max(1);', 'await 1;'])('requires a missing file after %s', async (code) => {
@@ -140,7 +250,9 @@ describe('a file that is no node', () => {
     const place = folder();
     writeFileSync(join(place, 'empty.wasm'), Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0));
     writeFileSync(join(place, 'text.wasm'), 'no module');
-    expect(await refused(join(place, 'empty.wasm'))).toMatch(/no Go program; build the program with GOOS=js GOARCH=wasm go build/);
+    expect(await refused(join(place, 'empty.wasm'))).toMatch(
+      /no Go program; build the program with GOOS=js GOARCH=wasm go build/,
+    );
     expect(await refused(join(place, 'text.wasm'))).toMatch(/no valid WebAssembly module/);
     writeFileSync(join(place, 'node.exe'), 'MZ', { mode: 0o755 });
     writeFileSync(join(place, 'node.py'), 'import sys', { mode: 0o755 });
@@ -150,10 +262,22 @@ describe('a file that is no node', () => {
 });
 
 test('a native program is judged in real time, and its runs are not repeatable', async () => {
-  const file = written({ 'echo': `#!${process.execPath}\n${ECHO}` });
+  const file = written({ echo: `#!${process.execPath}\n${ECHO}` });
   chmodSync(file, 0o755);
-  const { code, campaign, stderr } = await whitewater('maelstrom', '-w', 'echo', file, '--time-limit', '1', '--seeds', '1', '--json', '--out', folder());
-  expect(stderr).toContain('the runs of echo can\'t be repeated');
+  const { code, campaign, stderr } = await whitewater(
+    'maelstrom',
+    '-w',
+    'echo',
+    file,
+    '--time-limit',
+    '1',
+    '--seeds',
+    '1',
+    '--json',
+    '--out',
+    folder(),
+  );
+  expect(stderr).toContain("the runs of echo can't be repeated");
   expect([code, campaign.seeds]).toEqual([0, 1]);
   expect(campaign.sometimes['a client was answered']).toBeGreaterThan(0);
 });
@@ -161,25 +285,53 @@ test('a native program is judged in real time, and its runs are not repeatable',
 describe('the cases of a program', () => {
   const WRONG = ECHO.replace('...body,', '...body, echo: 0,');
   const failing = (file: string, out: string, ...more: readonly string[]) =>
-    whitewater('maelstrom', '-w', 'echo', file, '--time-limit', '1', '--seeds', '1', '--jobs', '1', '--out', out, ...more);
+    whitewater(
+      'maelstrom',
+      '-w',
+      'echo',
+      file,
+      '--time-limit',
+      '1',
+      '--seeds',
+      '1',
+      '--jobs',
+      '1',
+      '--out',
+      out,
+      ...more,
+    );
 
   test('have its name, so those of another program do not overwrite them', async () => {
     const out = folder();
     for (const name of ['one.cjs', 'two.cjs']) await failing(written({ [name]: WRONG }), out, '--shrink-attempts', '0');
-    expect(caseNames(out).map((name) => name.replace(/-set-\w+/, ''))).toEqual(['maelstrom-one.cjs-echo-seed-0.json', 'maelstrom-two.cjs-echo-seed-0.json']);
+    expect(caseNames(out).map((name) => name.replace(/-set-\w+/, ''))).toEqual([
+      'maelstrom-one.cjs-echo-seed-0.json',
+      'maelstrom-two.cjs-echo-seed-0.json',
+    ]);
   });
 
-  test.each([['explain', 'How one.cjs violates'], ['shrink', 'one.cjs violates'], ['replay', 'VIOLATED  one.cjs:']])('%s names the program', async (command, text) => {
+  test.each([
+    ['explain', 'How one.cjs violates'],
+    ['shrink', 'one.cjs violates'],
+    ['replay', 'VIOLATED  one.cjs:'],
+  ])('%s names the program', async (command, text) => {
     const [file, out] = [written({ 'one.cjs': WRONG }), folder()];
     await failing(file, out, '--shrink-attempts', '0');
     const jobs = command === 'shrink' ? ['--jobs', '1'] : [];
-    expect((await whitewater(command, join(out, ...caseNames(out)), '--system', `maelstrom:${file}`, ...jobs)).stdout).toContain(text);
+    expect(
+      (await whitewater(command, join(out, ...caseNames(out)), '--system', `maelstrom:${file}`, ...jobs)).stdout,
+    ).toContain(text);
   });
 
   test('say that the violation is gone when the program is corrected', async () => {
     const out = folder();
     await failing(written({ 'node.cjs': WRONG }), out, '--shrink-attempts', '0');
-    const { code, stdout } = await whitewater('replay', join(out, ...caseNames(out)), '--system', `maelstrom:${written({ 'node.cjs': ECHO })}`);
+    const { code, stdout } = await whitewater(
+      'replay',
+      join(out, ...caseNames(out)),
+      '--system',
+      `maelstrom:${written({ 'node.cjs': ECHO })}`,
+    );
     expect([code, stdout]).toEqual([0, expect.stringMatching(/The run passes: the recorded violation \S+ is gone/)]);
   });
 

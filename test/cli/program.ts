@@ -40,9 +40,14 @@ let lastCall: Promise<unknown> = Promise.resolve();
 
 /** Standard output, the exit code and the global console belong to the whole process, so they are taken over for one call and then restored. */
 async function inThisProcess(args: readonly string[]): Promise<Ended> {
-  const { main: run } = await import('../../dist/cli/program.js') as { readonly main: (argv: readonly string[]) => Promise<number> };
+  const { main: run } = (await import('../../dist/cli/program.js')) as {
+    readonly main: (argv: readonly string[]) => Promise<number>;
+  };
   const written = { stdout: '', stderr: '' };
-  const writers = { stdout: Reflect.get(process.stdout, 'write') as unknown, stderr: Reflect.get(process.stderr, 'write') as unknown };
+  const writers = {
+    stdout: Reflect.get(process.stdout, 'write') as unknown,
+    stderr: Reflect.get(process.stderr, 'write') as unknown,
+  };
   const { argv, exitCode } = process;
   const methods = { ...console };
   const { NO_COLOR: noColor } = process.env;
@@ -81,16 +86,25 @@ export function start(...args: readonly string[]): ChildProcess {
 
 /** The same, with more environment variables. */
 export function startWith(environment: Readonly<Record<string, string>>, ...args: readonly string[]): ChildProcess {
-  return spawn(process.execPath, [main, ...args], { cwd: root, env: { ...process.env, NO_COLOR: '1', ...environment } });
+  return spawn(process.execPath, [main, ...args], {
+    cwd: root,
+    env: { ...process.env, NO_COLOR: '1', ...environment },
+  });
 }
 
 export async function ended(child: ChildProcess): Promise<Ended> {
   let stdout = '';
   let stderr = '';
-  child.stdout?.on('data', (data: Buffer) => { stdout += data.toString(); });
-  child.stderr?.on('data', (data: Buffer) => { stderr += data.toString(); });
+  child.stdout?.on('data', (data: Buffer) => {
+    stdout += data.toString();
+  });
+  child.stderr?.on('data', (data: Buffer) => {
+    stderr += data.toString();
+  });
   const [code, signal] = await new Promise<[number | null, string | null]>((resolve) => {
-    child.on('close', (...how) => { resolve(how); });
+    child.on('close', (...how) => {
+      resolve(how);
+    });
   });
   return endOf(code, signal, stdout, stderr);
 }
@@ -101,13 +115,27 @@ function endOf(code: number | null, signal: string | null, stdout: string, stder
     return JSON.parse(stdout);
   };
   return {
-    code, stdout, stderr,
-    get campaign() { return json() as CampaignSummary; },
-    get replay() { return json() as ReplayResult; },
-    get corpus() { return json() as CorpusResult; },
-    get bisect() { return json() as BisectResult; },
-    get mutants() { return json() as MutantsResult; },
-    get histories() { return json() as readonly HistoryResult[]; },
+    code,
+    stdout,
+    stderr,
+    get campaign() {
+      return json() as CampaignSummary;
+    },
+    get replay() {
+      return json() as ReplayResult;
+    },
+    get corpus() {
+      return json() as CorpusResult;
+    },
+    get bisect() {
+      return json() as BisectResult;
+    },
+    get mutants() {
+      return json() as MutantsResult;
+    },
+    get histories() {
+      return json() as readonly HistoryResult[];
+    },
   };
 }
 
@@ -120,7 +148,9 @@ export async function printed(command: string, ...more: readonly string[]): Prom
 
 /** The case files in a folder: what a campaign leaves there besides is none. */
 export function caseNames(path: string): readonly string[] {
-  return readdirSync(path).filter((name) => name.endsWith('.json') && name !== 'campaign.json').sort();
+  return readdirSync(path)
+    .filter((name) => name.endsWith('.json') && name !== 'campaign.json')
+    .sort();
 }
 
 /** Without what a clock decides. */

@@ -50,7 +50,11 @@ function fieldsOf(value: unknown, path = ''): readonly string[] {
 
 /** What a case says but for the outcome that it had. */
 function withoutExpectation(text: string): object {
-  const { expect: _outcome, programVersion: _version, ...rest } = JSON.parse(text) as { readonly [key: string]: unknown };
+  const {
+    expect: _outcome,
+    programVersion: _version,
+    ...rest
+  } = JSON.parse(text) as { readonly [key: string]: unknown };
   return rest;
 }
 
@@ -71,8 +75,10 @@ describe('a program', () => {
 
   test('judges a history', () => {
     const lines = [
-      '{"process":1,"type":"invoke","operation":"write","key":"x","value":1}', '{"process":1,"type":"ok","operation":"write"}',
-      '{"process":2,"type":"invoke","operation":"read","key":"x"}', '{"process":2,"type":"ok","operation":"read","value":null}',
+      '{"process":1,"type":"invoke","operation":"write","key":"x","value":1}',
+      '{"process":1,"type":"ok","operation":"write"}',
+      '{"process":2,"type":"invoke","operation":"read","key":"x"}',
+      '{"process":2,"type":"ok","operation":"read","value":null}',
     ];
     expect(judged('history.jsonl', lines.join('\n'))).toEqual([2, 'violation', 2]);
   });
@@ -80,18 +86,46 @@ describe('a program', () => {
 
 describe('a system', () => {
   test('of its own survives, and fails without its rule', () => {
-    fc.assert(fc.property(plan({ system: counter }), (drawn) => { expect(drawn).toSurvive({ system: counter }); }), { numRuns: 10, seed: 1 });
-    const broken = fc.check(fc.property(plan({ system: counter, mutant: 'ack-before-sync' }),
-      (drawn) => api.runPlan(drawn, { system: counter }).ok), { numRuns: 60, seed: 1, endOnFailure: true });
+    fc.assert(
+      fc.property(plan({ system: counter }), (drawn) => {
+        expect(drawn).toSurvive({ system: counter });
+      }),
+      { numRuns: 10, seed: 1 },
+    );
+    const broken = fc.check(
+      fc.property(
+        plan({ system: counter, mutant: 'ack-before-sync' }),
+        (drawn) => api.runPlan(drawn, { system: counter }).ok,
+      ),
+      { numRuns: 60, seed: 1, endOnFailure: true },
+    );
     expect(broken.failed).toBe(true);
   });
 
   test('that is Raft with another protocol is run by a campaign', async () => {
-    const { code, campaign } = await whitewater('campaign', '--system', join(here, 'own-raft.js'), '--seeds', '2', '--nodes', '3', '--jobs', '1',
-      '--shrink-attempts', '0', '--out', folder(), '--json', '--quiet');
+    const { code, campaign } = await whitewater(
+      'campaign',
+      '--system',
+      join(here, 'own-raft.js'),
+      '--seeds',
+      '2',
+      '--nodes',
+      '3',
+      '--jobs',
+      '1',
+      '--shrink-attempts',
+      '0',
+      '--out',
+      folder(),
+      '--json',
+      '--quiet',
+    );
     expect(code).toBe(1);
     expect(campaign).toMatchObject({ system: 'raft', seeds: 2, failed: 2 });
-    if (sameRuns) expect(campaign.signatures.map(({ signature }) => signature)).toEqual(['one-vote-per-term/two-votes-in-one-term[ownVote]']);
+    if (sameRuns)
+      expect(campaign.signatures.map(({ signature }) => signature)).toEqual([
+        'one-vote-per-term/two-votes-in-one-term[ownVote]',
+      ]);
   });
 });
 
@@ -106,7 +140,12 @@ test('a scenario plays, and every check holds', async () => {
 describe('a case', () => {
   test.each([
     ['of a campaign', shrunk, lateLeader, ''],
-    ['of a scenario', join(here, 'cases', 'scenario.json'), 'persist-before-send/vote-not-written[grant]', 'bfb400f2faa77f3a'],
+    [
+      'of a scenario',
+      join(here, 'cases', 'scenario.json'),
+      'persist-before-send/vote-not-written[grant]',
+      'bfb400f2faa77f3a',
+    ],
   ])('%s shows its violation again', async (_name, file, signature, digest) => {
     const { code, replay: result } = await whitewater('replay', file, '--json');
     expect(code).toBe(1);
@@ -155,8 +194,28 @@ describe('the command line', () => {
   });
 
   test.each<[name: string, expected: number, args: () => readonly string[]]>([
-    ['campaign', 1, () => ['campaign', '--seeds', '1', '--from', String(failing), '--nodes', '3', '--break', 'no-uptodate', '--jobs', '1', '--shrink-attempts', '100', '--quiet',
-      '--out', folder()]],
+    [
+      'campaign',
+      1,
+      () => [
+        'campaign',
+        '--seeds',
+        '1',
+        '--from',
+        String(failing),
+        '--nodes',
+        '3',
+        '--break',
+        'no-uptodate',
+        '--jobs',
+        '1',
+        '--shrink-attempts',
+        '100',
+        '--quiet',
+        '--out',
+        folder(),
+      ],
+    ],
     ['replay', 1, () => ['replay', shrunk]],
     // Cases whose decisions are drawn from a seed are other runs in another version.
     ['corpus', sameRuns ? 0 : 1, () => ['replay', join(here, 'store')]],

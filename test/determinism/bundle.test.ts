@@ -41,7 +41,10 @@ test('only names of our own code that never change become constants', async () =
   const folder = mkdtempSync(join(tmpdir(), 'whitewater-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const main = join(folder, 'main.mjs');
-  const bundles = withConstants([{ path: join(folder, 'shared.mjs'), text: SHARED }, { path: main, text: MAIN }]);
+  const bundles = withConstants([
+    { path: join(folder, 'shared.mjs'), text: SHARED },
+    { path: main, text: MAIN },
+  ]);
   for (const [path, text] of bundles) writeFileSync(path, text);
   const constants = [...[...bundles.values()].join('\n').matchAll(/^const (\w+)/gm)].map(([, name]) => name);
   expect(constants).toEqual(['twice', 'raise', 'STEP', 'more']);
@@ -54,7 +57,10 @@ test('loops and assertions behave as before when their bytecode is made small', 
   const bundle = async (...plugins: Plugin[]) => {
     const { outputFiles } = await build({ entryPoints: [entry], bundle: true, format: 'esm', write: false, plugins });
     const input = outputFiles.map(({ text }) => text).join('');
-    return { input, output: execFileSync(process.execPath, ['--input-type=module'], { input, encoding: 'utf8', env: {} }) };
+    return {
+      input,
+      output: execFileSync(process.execPath, ['--input-type=module'], { input, encoding: 'utf8', env: {} }),
+    };
   };
   const [plain, small] = [await bundle(), await bundle(smallBytecode([entry], resolve('config/tsconfig.base.json')))];
   for (const text of ['index$', 'assert(false']) {

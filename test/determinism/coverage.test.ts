@@ -22,10 +22,19 @@ function play(system: System, mutant?: string, faults: readonly Fault[] = []): O
 /** Another value for what was read: clients go on as before, for they look at positions alone. */
 const otherAnswers: Protocol = {
   ...raftSystem.protocol,
-  step: (state, event) => raftSystem.protocol.step(state, event).map((effect) => (
-    effect.type === 'reply' && effect.answer.type === 'ok' && typeof memberAt(effect.answer.result, ['value']) === 'string'
-      ? { ...effect, answer: { type: 'ok', result: { ...Object(effect.answer.result), value: 'other' } } } as const
-      : effect)),
+  step: (state, event) =>
+    raftSystem.protocol
+      .step(state, event)
+      .map((effect) =>
+        effect.type === 'reply' &&
+        effect.answer.type === 'ok' &&
+        typeof memberAt(effect.answer.result, ['value']) === 'string'
+          ? ({
+              ...effect,
+              answer: { type: 'ok', result: { ...Object(effect.answer.result), value: 'other' } },
+            } as const)
+          : effect,
+      ),
 };
 
 test('what is written to the disk', () => {

@@ -10,13 +10,25 @@ const eslint = new ESLint({
   cwd: fileURLToPath(new URL('../..', import.meta.url)),
   overrideConfig: [
     tseslint.configs.disableTypeChecked,
-    { languageOptions: { parserOptions: { projectService: false } }, linterOptions: { reportUnusedDisableDirectives: 'off' } },
+    {
+      languageOptions: { parserOptions: { projectService: false } },
+      linterOptions: { reportUnusedDisableDirectives: 'off' },
+    },
   ],
 });
 
 const belowCli = [
-  'src/base/x.ts', 'src/protocol.ts', 'src/systems/raft/node/x.ts', 'src/kernel/x.ts', 'src/facts/x.ts', 'src/systems/raft/mutants/x.ts',
-  'src/systems/x.ts', 'src/run/x.ts', 'src/debug/scenario/x.ts', 'src/report/x.ts', 'src/index.ts',
+  'src/base/x.ts',
+  'src/protocol.ts',
+  'src/systems/raft/node/x.ts',
+  'src/kernel/x.ts',
+  'src/facts/x.ts',
+  'src/systems/raft/mutants/x.ts',
+  'src/systems/x.ts',
+  'src/run/x.ts',
+  'src/debug/scenario/x.ts',
+  'src/report/x.ts',
+  'src/index.ts',
 ];
 
 const impure: readonly (readonly [snippet: string, rule: string])[] = [
@@ -46,7 +58,7 @@ const impure: readonly (readonly [snippet: string, rule: string])[] = [
   ['export type X = Promise<number>;', 'no-restricted-syntax'],
   ['export async function x() {}', 'no-restricted-syntax'],
   ['export const x = async (y: never) => await y;', 'no-restricted-syntax'],
-  ["export const x = (a: string, b: string) => a.localeCompare(b);", 'no-restricted-syntax'],
+  ['export const x = (a: string, b: string) => a.localeCompare(b);', 'no-restricted-syntax'],
   ["export const x = import('./y.ts');", 'no-restricted-syntax'],
   ["export { readFileSync } from 'node:fs';", 'no-restricted-imports'],
   ["export { readFileSync } from 'fs';", 'no-restricted-imports'],
@@ -92,7 +104,10 @@ describe('the determinism rule', () => {
     }
   });
 
-  test.each(['src/base/x.ts', 'src/cli/x.ts', 'test/x.test.ts', 'scenarios/x.ts', 'bench/x.ts'])('refuses for…in in %s', async (filePath) => {
-    expect(await broken(forIn, filePath)).toEqual(['no-restricted-syntax']);
-  });
+  test.each(['src/base/x.ts', 'src/cli/x.ts', 'test/x.test.ts', 'scenarios/x.ts', 'bench/x.ts'])(
+    'refuses for…in in %s',
+    async (filePath) => {
+      expect(await broken(forIn, filePath)).toEqual(['no-restricted-syntax']);
+    },
+  );
 });

@@ -24,13 +24,21 @@ const TOLERANCE = 0.03;
 const SEEDS = 60;
 
 test('an event takes as much work as before', () => {
-  const cases = Array.from({ length: SEEDS }, (_, seed) => drawCase(raftSystem, at(raftSystem.profiles, 0), seed, 'outcome', {}));
+  const cases = Array.from({ length: SEEDS }, (_, seed) =>
+    drawCase(raftSystem, at(raftSystem.profiles, 0), seed, 'outcome', {}),
+  );
   const work = workPerEvent(cases);
   const changed = Object.entries(work).flatMap(([name, count]) => {
     const before = COMMITTED[name as keyof typeof work];
     const change = count / before - 1;
-    return Math.abs(change) <= TOLERANCE ? []
-      : [`${name} per event: ${count.toFixed(3)} instead of ${before} (${change > 0 ? '+' : ''}${(100 * change).toFixed(0)} %)`];
+    return Math.abs(change) <= TOLERANCE
+      ? []
+      : [
+          `${name} per event: ${count.toFixed(3)} instead of ${before} (${change > 0 ? '+' : ''}${(100 * change).toFixed(0)} %)`,
+        ];
   });
-  expect(changed, 'the work per event has changed; if this is intended, change COMMITTED and give the reason in the commit message').toEqual([]);
+  expect(
+    changed,
+    'the work per event has changed; if this is intended, change COMMITTED and give the reason in the commit message',
+  ).toEqual([]);
 });

@@ -8,23 +8,37 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { folder, root, timeless, whitewater } from '../cli/program.ts';
 
-const recipes = [...readFileSync(join(root, 'docs/ci.md'), 'utf8').matchAll(/```yaml\n([^]*?)```/g)].map(([, text = '']): unknown => parse(text));
+const recipes = [...readFileSync(join(root, 'docs/ci.md'), 'utf8').matchAll(/```yaml\n([^]*?)```/g)].map(
+  ([, text = '']): unknown => parse(text),
+);
 
 const workflow = z.object({
   jobs: z.object({
-    shard: z.object({ strategy: z.object({ matrix: z.object({ shard: z.array(z.int()) }) }), steps: z.array(z.object({ run: z.string().optional() })) }),
+    shard: z.object({
+      strategy: z.object({ matrix: z.object({ shard: z.array(z.int()) }) }),
+      steps: z.array(z.object({ run: z.string().optional() })),
+    }),
     campaign: z.object({ needs: z.literal('shard'), steps: z.array(z.object({ run: z.string().optional() })) }),
   }),
 });
 const job = z.object({
   spec: z.object({
-    completionMode: z.literal('Indexed'), completions: z.int(),
-    template: z.object({ spec: z.object({ containers: z.array(z.object({ command: z.array(z.string()), args: z.array(z.string()) })) }) }),
+    completionMode: z.literal('Indexed'),
+    completions: z.int(),
+    template: z.object({
+      spec: z.object({ containers: z.array(z.object({ command: z.array(z.string()), args: z.array(z.string()) })) }),
+    }),
   }),
 });
 
 /** A folder to work in, whose `npx` runs this program. */
-function workplace(): { readonly path: string; readonly sh: (script: string, env?: Record<string, string>) => { readonly status: number | null; readonly output: string } } {
+function workplace(): {
+  readonly path: string;
+  readonly sh: (
+    script: string,
+    env?: Record<string, string>,
+  ) => { readonly status: number | null; readonly output: string };
+} {
   const path = folder();
   mkdirSync(join(path, 'bin'));
   const npx = join(path, 'bin', 'npx');
@@ -34,7 +48,9 @@ function workplace(): { readonly path: string; readonly sh: (script: string, env
     path,
     sh: (script, env = {}) => {
       const { status, stdout, stderr } = spawnSync('bash', ['-e', '-c', script], {
-        cwd: path, encoding: 'utf8', env: { ...process.env, ...env, PATH: `${join(path, 'bin')}${delimiter}${process.env['PATH'] ?? ''}` },
+        cwd: path,
+        encoding: 'utf8',
+        env: { ...process.env, ...env, PATH: `${join(path, 'bin')}${delimiter}${process.env['PATH'] ?? ''}` },
       });
       return { status, output: `${stdout}${stderr}` };
     },
@@ -48,12 +64,18 @@ const isPosix = process.platform !== 'win32';
 
 describe.runIf(isPosix).concurrent('the recipe for', () => {
   test('GitHub runs shards that pass though they found something, and fails for the whole', async () => {
-    const { jobs: { shard, campaign } } = workflow.parse(recipes[0]);
+    const {
+      jobs: { shard, campaign },
+    } = workflow.parse(recipes[0]);
     const { path, sh } = workplace();
-    const script = (steps: readonly { readonly run?: string | undefined }[], what: string): string => steps.find(({ run }) => run?.includes(what) === true)?.run ?? '';
-    const few = (text: string): string => text.replace('--seeds 50000', '--seeds 30 --break commit-prior-term --shrink-attempts 0');
+    const script = (steps: readonly { readonly run?: string | undefined }[], what: string): string =>
+      steps.find(({ run }) => run?.includes(what) === true)?.run ?? '';
+    const few = (text: string): string =>
+      text.replace('--seeds 50000', '--seeds 30 --break commit-prior-term --shrink-attempts 0');
     for (const number of shard.strategy.matrix.shard) {
-      const run = few(script(shard.steps, 'whitewater campaign')).replace('${{ matrix.shard }}', String(number)).replace('--out part', `--out parts/part-${number}`);
+      const run = few(script(shard.steps, 'whitewater campaign'))
+        .replace('${{ matrix.shard }}', String(number))
+        .replace('--out part', `--out parts/part-${number}`);
       expect(sh(run)).toMatchObject({ status: 0 });
     }
     const { status, output } = sh(script(campaign.steps, 'whitewater merge'));
@@ -61,7 +83,18 @@ describe.runIf(isPosix).concurrent('the recipe for', () => {
     expect(output).toMatch(/^::error .*commit-is-justified/m);
     expect(sh(script(campaign.steps, 'whitewater report')).status).toBe(0);
     expect(readdirSync(join(path, 'campaign'))).toContain('index.html');
-    const whole = await whitewater('campaign', '--seeds', '30', '--break', 'commit-prior-term', '--shrink-attempts', '0', '--json', '--out', folder());
+    const whole = await whitewater(
+      'campaign',
+      '--seeds',
+      '30',
+      '--break',
+      'commit-prior-term',
+      '--shrink-attempts',
+      '0',
+      '--json',
+      '--out',
+      folder(),
+    );
     const merged = await whitewater('show', '--json', '--out', join(path, 'campaign'));
     expect(merged.campaign.digest).toBe(whole.campaign.digest);
   });
@@ -72,8 +105,13 @@ describe.runIf(isPosix).concurrent('the recipe for', () => {
     mkdirSync(join(path, 'results'));
     const [container] = spec.template.spec.containers;
     expect(container?.command).toEqual(['sh', '-c']);
-    const script = container?.args.join('\n').replace('--seeds 10000000', '--seeds 60 --nodes 3').replace(`/${spec.completions}"`, `/${PODS}"`)
-      .replaceAll('/scratch/part', `${path}/scratch-$JOB_COMPLETION_INDEX/part`).replaceAll('/results', `${path}/results`) ?? '';
+    const script =
+      container?.args
+        .join('\n')
+        .replace('--seeds 10000000', '--seeds 60 --nodes 3')
+        .replace(`/${spec.completions}"`, `/${PODS}"`)
+        .replaceAll('/scratch/part', `${path}/scratch-$JOB_COMPLETION_INDEX/part`)
+        .replaceAll('/results', `${path}/results`) ?? '';
     for (let index = 0; index < PODS; index++) {
       const env = { JOB_COMPLETION_INDEX: String(index) };
       expect(sh(script, env)).toMatchObject({ status: 0 });

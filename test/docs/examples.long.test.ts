@@ -43,7 +43,11 @@ function examplesOf(page: string): readonly Example[] {
 /** Runs a command in `place` and returns the lines of its output, without empty ones, as they are in a clone. */
 function outputOf(place: string, command: string): readonly string[] {
   const { stdout } = spawnSync(process.execPath, [main, ...command.split(' ')], { cwd: place, encoding: 'utf8' });
-  return stdout.replaceAll(main, 'dist/cli/main.js').split('\n').map((line) => line.trimEnd()).filter((line) => line !== '');
+  return stdout
+    .replaceAll(main, 'dist/cli/main.js')
+    .split('\n')
+    .map((line) => line.trimEnd())
+    .filter((line) => line !== '');
 }
 
 /** The quoted lines that are missing where they should come. */
@@ -68,7 +72,8 @@ function clone(): string {
   const place = folder();
   for (const name of ['examples', 'scenarios']) symlinkSync(join(root, name), join(place, name));
   // docs/maelstrom.md says that the reader copies them.
-  for (const name of ['broadcast.mjs', 'raft.mjs']) copyFileSync(join(root, 'examples/maelstrom', name), join(place, name));
+  for (const name of ['broadcast.mjs', 'raft.mjs'])
+    copyFileSync(join(root, 'examples/maelstrom', name), join(place, name));
   return place;
 }
 
@@ -100,6 +105,8 @@ test('docs/own-protocol.md quotes examples/counter.ts', () => {
 });
 
 test('docs/own-consensus.md quotes the small Raft', () => {
-  const source = ['small-raft.ts', 'small-raft-system.ts'].map((name) => readFileSync(join(root, 'test', 'support', name), 'utf8')).join('');
+  const source = ['small-raft.ts', 'small-raft-system.ts']
+    .map((name) => readFileSync(join(root, 'test', 'support', name), 'utf8'))
+    .join('');
   expect(scriptsOf('docs/own-consensus.md').filter((code) => !source.includes(code))).toEqual([]);
 });

@@ -38,14 +38,27 @@ describe('docs/histories.md', () => {
   const lock = /```js\n([^]*?)```/.exec(page('histories.md'))?.[1] ?? '';
   const lines = (...events: readonly string[]): string => events.map((event) => `{${event}}\n`).join('');
   const acquired = (client: string, process: number, token: number): string =>
-    lines(`:process ${process} :type :invoke :f :acquire :value "${client}"`, `:process ${process} :type :ok :f :acquire :value ${token}`);
+    lines(
+      `:process ${process} :type :invoke :f :acquire :value "${client}"`,
+      `:process ${process} :type :ok :f :acquire :value ${token}`,
+    );
   const released = lines(':process 0 :type :invoke :f :release :value "a"', ':process 0 :type :ok :f :release');
 
   test('the model of a lock judges a file', async () => {
     const model = saved('lock.mjs', lock);
-    const good = await whitewater('check-history', saved('good.edn', acquired('a', 0, 1) + released + acquired('b', 1, 5)), '--model', model);
+    const good = await whitewater(
+      'check-history',
+      saved('good.edn', acquired('a', 0, 1) + released + acquired('b', 1, 5)),
+      '--model',
+      model,
+    );
     expect(good).toMatchObject({ code: 0 });
-    const bad = await whitewater('check-history', saved('bad.edn', acquired('a', 0, 3) + released + acquired('b', 1, 2)), '--model', model);
+    const bad = await whitewater(
+      'check-history',
+      saved('bad.edn', acquired('a', 0, 3) + released + acquired('b', 1, 2)),
+      '--model',
+      model,
+    );
     expect(bad.code).toBe(1);
     expect(bad.stdout).toMatch(/edn, fenced-lock, linearizable[^]*a: acquire -> 3 [^]*b: acquire -> 2 /);
   });
@@ -59,10 +72,17 @@ describe('docs/histories.md', () => {
 
   test('the same model works with judge', async () => {
     const program = pathToFileURL(join(root, 'dist', 'index.js')).href;
-    const api = await import(program) as { judge: typeof judge };
+    const api = (await import(program)) as { judge: typeof judge };
     const file = saved('lock.mjs', lock.replace("'whitewater'", JSON.stringify(program)));
-    const { default: model } = await import(pathToFileURL(file).href) as { default: Model };
-    const operation = (value: string, output: number) => ({ process: 0, input: { f: 'acquire', value }, output, isOpen: false, call: { line: 0, time: null }, answer: null });
+    const { default: model } = (await import(pathToFileURL(file).href)) as { default: Model };
+    const operation = (value: string, output: number) => ({
+      process: 0,
+      input: { f: 'acquire', value },
+      output,
+      isOpen: false,
+      call: { line: 0, time: null },
+      answer: null,
+    });
     const history = { operations: [operation('a', 1), operation('b', 2)], events: [0, ~0, 1, ~1] };
     expect(api.judge(history, model, 'linearizable').verdict).toBe('violation');
   });

@@ -9,7 +9,9 @@ const SEEDS = Array.from({ length: 60 }, (_, i) => i + 1);
 function campaign(mutant?: string): readonly Outcome[] {
   const [profile] = system.profiles;
   assert(profile !== undefined, 'the counter has a profile');
-  return SEEDS.map((seed) => run(drawCase(system, profile, seed, 'end', mutant === undefined ? {} : { mutant }), system));
+  return SEEDS.map((seed) =>
+    run(drawCase(system, profile, seed, 'end', mutant === undefined ? {} : { mutant }), system),
+  );
 }
 
 describe('the journal of a counter', () => {
@@ -25,12 +27,17 @@ describe('the counter, an example of a system of the user’s own', () => {
     const outcomes = campaign();
     expect(outcomes.filter(({ verdict }) => verdict !== 'passed')).toEqual([]);
     for (const goal of ['an addition was acknowledged', 'a node crashed']) {
-      expect(outcomes.some(({ goals }) => (goals[goal] ?? 0) > 0), goal).toBe(true);
+      expect(
+        outcomes.some(({ goals }) => (goals[goal] ?? 0) > 0),
+        goal,
+      ).toBe(true);
     }
   });
 
   test('is found out when it answers before its disk has', () => {
-    const signatures = campaign('ack-before-sync').flatMap(({ violations }) => violations.map(({ signature }) => signature));
+    const signatures = campaign('ack-before-sync').flatMap(({ violations }) =>
+      violations.map(({ signature }) => signature),
+    );
     expect(signatures.length).toBeGreaterThan(3);
     expect(new Set(signatures)).toEqual(new Set(['nothing-forgotten/forgotten']));
   });

@@ -13,25 +13,37 @@ describe('split votes', () => {
   // All timers start at one moment but for the way of the heartbeat, so timeouts are long beside it; disks take no time.
   const spreadUs = 100_000;
   const worldOf = (latency: number): ExperimentWorld => ({
-    nodes: 5, heartbeatUs: 1_000_000, electionTimeoutMinUs: 2_000_000, electionTimeoutMaxUs: 2_000_000 + spreadUs,
-    oneWay: uniform(latency * spreadUs, latency * spreadUs), sync: uniform(1, 1), lossPpm: 0,
+    nodes: 5,
+    heartbeatUs: 1_000_000,
+    electionTimeoutMinUs: 2_000_000,
+    electionTimeoutMaxUs: 2_000_000 + spreadUs,
+    oneWay: uniform(latency * spreadUs, latency * spreadUs),
+    sync: uniform(1, 1),
+    lossPpm: 0,
   });
 
-  test.each([0.01, 0.1, 0.2])('are as frequent as the closed form says where a candidate is heard after %d of the interval', (latency) => {
-    const samples = trials(1500, worldOf(latency), 0);
-    const splits = samples.filter(({ terms }) => terms > 1).length;
-    const { low, high } = wilson(splits, samples.length);
-    const chance = splitVoteChance(5, 4, latency);
-    // Three standard errors where Wilson's interval has two.
-    const slack = (high - low) / 4;
-    expect(chance).toBeGreaterThanOrEqual(low - slack);
-    expect(chance).toBeLessThanOrEqual(high + slack);
-  });
+  test.each([0.01, 0.1, 0.2])(
+    'are as frequent as the closed form says where a candidate is heard after %d of the interval',
+    (latency) => {
+      const samples = trials(1500, worldOf(latency), 0);
+      const splits = samples.filter(({ terms }) => terms > 1).length;
+      const { low, high } = wilson(splits, samples.length);
+      const chance = splitVoteChance(5, 4, latency);
+      // Three standard errors where Wilson's interval has two.
+      const slack = (high - low) / 4;
+      expect(chance).toBeGreaterThanOrEqual(low - slack);
+      expect(chance).toBeLessThanOrEqual(high + slack);
+    },
+  );
 });
 
 test('over a wide area a leader is replaced as fast as the dissertation says', () => {
   const world: ExperimentWorld = {
-    ...WORLD, heartbeatUs: 150_000, electionTimeoutMinUs: 300_000, electionTimeoutMaxUs: 600_000, oneWay: uniform(30_000, 40_000),
+    ...WORLD,
+    heartbeatUs: 150_000,
+    electionTimeoutMinUs: 300_000,
+    electionTimeoutMaxUs: 600_000,
+    oneWay: uniform(30_000, 40_000),
     sync: uniform(1, 1),
   };
   const samples = trials(2000, world, 0);
@@ -47,11 +59,14 @@ describe('the comparison with Figure 16', () => {
   const row = FIGURE_16.find(({ name }) => name === '150-300');
   if (row === undefined) throw new Error('the row is there');
 
-  test('finds a sample within that is of one kind with the paper\'s, and none that is slower by a tenth', () => {
+  test("finds a sample within that is of one kind with the paper's, and none that is slower by a tenth", () => {
     const ms = trials(1000, WORLD, 2).map(({ leaderlessUs }) => (leaderlessUs ?? 0) / 1000);
     expect(compare(row, ascending(ms)).filter(({ within }) => !within)).toEqual([]);
-    expect(compare(row, ascending(ms.map((value) => 1.1 * value))).filter(({ within }) => !within).map(({ figure }) => figure))
-      .toEqual(expect.arrayContaining(['p50', 'mean']));
+    expect(
+      compare(row, ascending(ms.map((value) => 1.1 * value)))
+        .filter(({ within }) => !within)
+        .map(({ figure }) => figure),
+    ).toEqual(expect.arrayContaining(['p50', 'mean']));
   });
 
   test('has an interval around each figure, open above for the greatest value', () => {

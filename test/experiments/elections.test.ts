@@ -23,8 +23,9 @@ describe('a trial', () => {
     }
   });
 
-  test('takes longer where two of the survivors can\'t win', () => {
-    const mean = (shortLogs: number): number => meanOf(trials(200, WORLD, shortLogs).map(({ leaderlessUs }) => leaderlessUs ?? 0));
+  test("takes longer where two of the survivors can't win", () => {
+    const mean = (shortLogs: number): number =>
+      meanOf(trials(200, WORLD, shortLogs).map(({ leaderlessUs }) => leaderlessUs ?? 0));
     expect(mean(2)).toBeGreaterThan(1.1 * mean(0));
   });
 });
@@ -33,7 +34,9 @@ describe('the comparison with Figure 16', () => {
   test('is made of as many trials a row as are asked for, and a tenth of them where the paper has so', () => {
     const experiment = electionTimeouts(20, 5);
     const result = experiment.fold(experiment.trials.map(runTrial));
-    expect(result.rows.map(({ name, trials: count }) => [name, count])).toEqual(FIGURE_16.map(({ name }) => [name, name === '150-150' ? 2 : 20]));
+    expect(result.rows.map(({ name, trials: count }) => [name, count])).toEqual(
+      FIGURE_16.map(({ name }) => [name, name === '150-150' ? 2 : 20]),
+    );
     expect(result.broadcastMs).toBeGreaterThan(12);
     expect(result.broadcastMs).toBeLessThan(18);
     expect(result.rows.map(({ cumulative }) => cumulative.at(-1)?.[1])).toEqual(FIGURE_16.map(() => 1));

@@ -6,8 +6,13 @@ import { readChaos } from '../../src/experiments/read-chaos.ts';
 import { readCosts, type Way } from '../../src/experiments/read-costs.ts';
 
 const WORLD = {
-  nodes: 5, heartbeatUs: 1_000_000, electionTimeoutMinUs: 5_000_000, electionTimeoutMaxUs: 9_000_000, oneWay: uniform(1000, 1000),
-  sync: uniform(3000, 3000), lossPpm: 0,
+  nodes: 5,
+  heartbeatUs: 1_000_000,
+  electionTimeoutMinUs: 5_000_000,
+  electionTimeoutMaxUs: 9_000_000,
+  oneWay: uniform(1000, 1000),
+  sync: uniform(3000, 3000),
+  lossPpm: 0,
 };
 
 /** What a read by itself takes: most of them. */
@@ -34,7 +39,7 @@ describe('in a calm cluster of five', () => {
     expect(typical('stale')).toEqual({ hops: 0, syncs: 0, messages: 0, allSyncs: 0, us: 0 });
   });
 
-  test('a follower read takes two round trips: one to the leader, and one of the leader\'s own', () => {
+  test("a follower read takes two round trips: one to the leader, and one of the leader's own", () => {
     expect(typical('follower')).toEqual({ hops: 4, syncs: 0, messages: 10, allSyncs: 0, us: 4000 });
   });
 });
@@ -49,7 +54,12 @@ describe('in chaos', () => {
 
   test('the other ways are fresh in the same runs', () => {
     for (const way of ['log', 'readIndex', 'lease', 'follower'] as const) {
-      for (let seed = 0; seed < 2; seed++) expect(readChaos({ type: 'read-chaos', seed, way })).toMatchObject({ stale: 0, verdict: 'ok', violation: null });
+      for (let seed = 0; seed < 2; seed++)
+        expect(readChaos({ type: 'read-chaos', seed, way })).toMatchObject({
+          stale: 0,
+          verdict: 'ok',
+          violation: null,
+        });
     }
   });
 });

@@ -4,17 +4,38 @@ import { describe, expect, test } from 'vitest';
 import { uniform } from '../../src/experiments/experiment-world.ts';
 import { service, type ServiceSample } from '../../src/experiments/service.ts';
 import {
-  askedRows, settingsAround, timing, type TimingRequest, type TimingResult, type TimingRow, verdictOn,
+  askedRows,
+  settingsAround,
+  timing,
+  type TimingRequest,
+  type TimingResult,
+  type TimingRow,
+  verdictOn,
 } from '../../src/experiments/timing.ts';
 
 const REQUEST: TimingRequest = {
-  heartbeatMs: 100, electionMinMs: 300, electionMaxMs: 700, rttsMs: [10], mtbfSeconds: 2_592_000, nodes: 5, diskMs: 2, lossPercent: 0,
-  seeds: 2, from: 0,
+  heartbeatMs: 100,
+  electionMinMs: 300,
+  electionMaxMs: 700,
+  rttsMs: [10],
+  mtbfSeconds: 2_592_000,
+  nodes: 5,
+  diskMs: 2,
+  lossPercent: 0,
+  seeds: 2,
+  from: 0,
 };
 
 const SAMPLE: ServiceSample = {
-  type: 'service', leaderlessUs: 400_000, terms: 1, needless: 0, needlessUs: 0, workUs: 1_800_000_000, commitsUs: [3000, 5000],
-  broadcastUs: 10_000, events: 10,
+  type: 'service',
+  leaderlessUs: 400_000,
+  terms: 1,
+  needless: 0,
+  needlessUs: 0,
+  workUs: 1_800_000_000,
+  commitsUs: [3000, 5000],
+  broadcastUs: 10_000,
+  events: 10,
 };
 
 function folded(first: readonly Partial<ServiceSample>[], request = REQUEST): TimingResult {
@@ -33,8 +54,13 @@ describe('the settings that are tried', () => {
     const [first, ...others] = settingsAround(REQUEST);
     expect(first).toEqual({ change: null, heartbeatMs: 100, electionMinMs: 300, electionMaxMs: 700 });
     expect(others.length).toBeGreaterThanOrEqual(6);
-    expect(new Set(others.map(({ heartbeatMs, electionMinMs, electionMaxMs }) => `${heartbeatMs} ${electionMinMs} ${electionMaxMs}`)).size)
-      .toBe(others.length);
+    expect(
+      new Set(
+        others.map(
+          ({ heartbeatMs, electionMinMs, electionMaxMs }) => `${heartbeatMs} ${electionMinMs} ${electionMaxMs}`,
+        ),
+      ).size,
+    ).toBe(others.length);
   });
 
   test('all have heartbeats before timeouts', () => {
@@ -47,7 +73,16 @@ describe('the settings that are tried', () => {
 describe('what is measured', () => {
   test('is folded into figures that one can compute by hand', () => {
     const row = asked(folded([{}, { leaderlessUs: 600_000, terms: 2, needless: 1, needlessUs: 3_600_000 }]));
-    expect(row).toMatchObject({ failures: 2, unfinished: 0, splits: 1, needless: 1, hours: 1, needlessPerHour: 1, heartbeatsPerSecond: 80, broadcastUs: 10_000 });
+    expect(row).toMatchObject({
+      failures: 2,
+      unfinished: 0,
+      splits: 1,
+      needless: 1,
+      hours: 1,
+      needlessPerHour: 1,
+      heartbeatsPerSecond: 80,
+      broadcastUs: 10_000,
+    });
     expect(row.leaderlessUs).toMatchObject({ p50: 400_000, p99: 600_000, mean: 500_000 });
     expect(row.commitUs).toMatchObject({ count: 4, p50: 3000, max: 5000 });
     // Half a second in thirty days, and 3.6 s in an hour.
@@ -62,7 +97,11 @@ describe('what is measured', () => {
 });
 
 describe('the answer', () => {
-  const senseOf = (broadcastUs: number, changes: Partial<TimingRequest> = {}, sample: Partial<ServiceSample> = {}): string => {
+  const senseOf = (
+    broadcastUs: number,
+    changes: Partial<TimingRequest> = {},
+    sample: Partial<ServiceSample> = {},
+  ): string => {
     const request = { ...REQUEST, ...changes };
     const experiment = timing(request);
     const result = experiment.fold(experiment.trials.map(() => ({ ...SAMPLE, broadcastUs, ...sample })));
@@ -84,7 +123,10 @@ describe('the answer', () => {
   test('names a neighbour under which failures cost less, if it keeps to the rule', () => {
     const experiment = timing(REQUEST);
     const fast = settingsAround(REQUEST).findIndex(({ change }) => change === 'all twice as fast');
-    const samples = experiment.trials.map((_, i) => ({ ...SAMPLE, leaderlessUs: Math.floor(i / 2) === fast ? 200_000 : 400_000 }));
+    const samples = experiment.trials.map((_, i) => ({
+      ...SAMPLE,
+      leaderlessUs: Math.floor(i / 2) === fast ? 200_000 : 400_000,
+    }));
     const result = experiment.fold(samples);
     expect(verdictOn(result, asked(result)).better?.change).toBe('all twice as fast');
     const slow = experiment.fold(samples.map((sample) => ({ ...sample, broadcastUs: 20_000 })));
@@ -94,7 +136,12 @@ describe('the answer', () => {
 
 describe('a trial at work', () => {
   const world = {
-    nodes: 5, heartbeatUs: 50_000, electionTimeoutMinUs: 150_000, electionTimeoutMaxUs: 300_000, oneWay: uniform(500, 500), sync: uniform(2000, 2000),
+    nodes: 5,
+    heartbeatUs: 50_000,
+    electionTimeoutMinUs: 150_000,
+    electionTimeoutMaxUs: 300_000,
+    oneWay: uniform(500, 500),
+    sync: uniform(2000, 2000),
     lossPpm: 0,
   };
 
@@ -107,7 +154,12 @@ describe('a trial at work', () => {
   });
 
   test('sees leaders replaced that are up where most messages are lost', () => {
-    const sample = service({ type: 'service', seed: 'work', world: { ...world, lossPpm: 500_000 }, workUs: 20_000_000 });
+    const sample = service({
+      type: 'service',
+      seed: 'work',
+      world: { ...world, lossPpm: 500_000 },
+      workUs: 20_000_000,
+    });
     expect(sample.needless).toBeGreaterThan(0);
     expect(sample.needlessUs).toBeGreaterThan(0);
   });

@@ -9,8 +9,15 @@ function complains(name: string): (context: CheckContext) => Checker {
     const checker: Checker = {
       name,
       class: 'rule',
-      onBoot: (node) => report({ checker, clause: 'woke-up', kinds: ['boot', 'again'], message: 'It woke up.',
-        source: 'nowhere', node: node.id }),
+      onBoot: (node) =>
+        report({
+          checker,
+          clause: 'woke-up',
+          kinds: ['boot', 'again'],
+          message: 'It woke up.',
+          source: 'nowhere',
+          node: node.id,
+        }),
       settled: () => false,
     };
     return checker;
@@ -44,8 +51,15 @@ test('each checker tells its first violation only, and violations are in the ord
     ['election-safety/two-leaders-in-one-term[becomeLeader]', 5],
   ]);
   expect(history.violations[0]).toEqual({
-    checker: 'sleeper', class: 'rule', clause: 'woke-up', signature: 'sleeper/woke-up[boot,again]', message: 'It woke up.',
-    source: 'nowhere', node: 1, event: 3, timeUs: 30,
+    checker: 'sleeper',
+    class: 'rule',
+    clause: 'woke-up',
+    signature: 'sleeper/woke-up[boot,again]',
+    message: 'It woke up.',
+    source: 'nowhere',
+    node: 1,
+    event: 3,
+    timeUs: 30,
   });
 });
 
@@ -68,8 +82,12 @@ test('who has fallen silent is not waited for', () => {
 test('a violation is passed on as it is seen', () => {
   const seen: string[] = [];
   const moment = { nowUs: 0, event: 1, cause: 0 };
-  const checks = new Checks({ moment, checkers: [complains('sleeper')], goals: [],
-    onViolation: ({ checker }) => seen.push(checker) });
+  const checks = new Checks({
+    moment,
+    checkers: [complains('sleeper')],
+    goals: [],
+    onViolation: ({ checker }) => seen.push(checker),
+  });
   checks.facts.onBoot(new History([]).node(1));
   expect(seen).toEqual(['sleeper']);
 });

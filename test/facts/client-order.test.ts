@@ -26,16 +26,19 @@ test('an operation that was invoked after another had completed is not below it,
   expect(history.violations).toEqual([]);
 });
 
-test.each([['readIndex', 'read', 'read-went-back'], ['lease', 'read', 'read-went-back'], ['log', 'operation', 'effect-before-invocation']] as const)(
-  'by way of %s an operation below one that had completed before is found', (way, kind, clause) => {
-    const history = new History([LinearizabilityOnline]);
-    const [write, later] = [asks(), asks({ client: 2, kind, way })];
-    history.checks.facts.onInvoked(write);
-    history.checks.facts.onReturned(write, 7, null);
-    history.checks.facts.onInvoked(later);
-    history.checks.facts.onReturned(later, 6, null);
-    expect(history.clauses).toEqual([`${clause}[${way}]`]);
-  });
+test.each([
+  ['readIndex', 'read', 'read-went-back'],
+  ['lease', 'read', 'read-went-back'],
+  ['log', 'operation', 'effect-before-invocation'],
+] as const)('by way of %s an operation below one that had completed before is found', (way, kind, clause) => {
+  const history = new History([LinearizabilityOnline]);
+  const [write, later] = [asks(), asks({ client: 2, kind, way })];
+  history.checks.facts.onInvoked(write);
+  history.checks.facts.onReturned(write, 7, null);
+  history.checks.facts.onInvoked(later);
+  history.checks.facts.onReturned(later, 6, null);
+  expect(history.clauses).toEqual([`${clause}[${way}]`]);
+});
 
 test('stale reads, and what operators ask for, are not linearizable', () => {
   const history = new History([LinearizabilityOnline]);
@@ -49,7 +52,7 @@ test('stale reads, and what operators ask for, are not linearizable', () => {
   expect(history.violations).toEqual([]);
 });
 
-test('a client that is served below what it knows is found; another client\'s knowledge does not count', () => {
+test("a client that is served below what it knows is found; another client's knowledge does not count", () => {
   const history = new History([SessionOrder]);
   const [write, others, own] = [asks(), asks({ client: 2, ...read }), asks({ number: 2, ...read })];
   history.checks.facts.onInvoked(write);
@@ -63,7 +66,11 @@ test('a client that is served below what it knows is found; another client\'s kn
 });
 
 test('a stale read keeps to what its client has said it had seen', () => {
-  for (const [atLeast, clauses] of [[0, []], [6, []], [7, ['went-back-in-time[stale]']]] as const) {
+  for (const [atLeast, clauses] of [
+    [0, []],
+    [6, []],
+    [7, ['went-back-in-time[stale]']],
+  ] as const) {
     const history = new History([SessionOrder]);
     const [write, stale] = [asks(), asks({ number: 2, kind: 'read', way: 'stale', atLeast })];
     history.checks.facts.onInvoked(write);

@@ -31,8 +31,15 @@ function naive(): { readonly observer: Observer<Raft>; readonly situations: Set<
   let highestTerm = 0;
   const look = (): void => {
     const sorted = [...states].sort(([a], [b]) => a - b).map(([, state]) => state);
-    const best = sorted.reduce<RaftState | null>((first, state) => (first === null || state.log.lastTerm > first.log.lastTerm
-      || (state.log.lastTerm === first.log.lastTerm && state.log.lastIndex > first.log.lastIndex) ? state : first), null);
+    const best = sorted.reduce<RaftState | null>(
+      (first, state) =>
+        first === null ||
+        state.log.lastTerm > first.log.lastTerm ||
+        (state.log.lastTerm === first.log.lastTerm && state.log.lastIndex > first.log.lastIndex)
+          ? state
+          : first,
+      null,
+    );
     if (best === null) return;
     for (const state of sorted) highestTerm = Math.max(highestTerm, state.currentTerm);
     const highestBase = Math.max(...sorted.map((state) => state.log.baseIndex));
@@ -65,24 +72,41 @@ function naive(): { readonly observer: Observer<Raft>; readonly situations: Set<
 }
 
 function wordsOf(
-  state: RaftState, best: RaftState, isDown: boolean, highestTerm: number, highestBase: number,
+  state: RaftState,
+  best: RaftState,
+  isDown: boolean,
+  highestTerm: number,
+  highestBase: number,
 ): readonly string[] {
-  const { log, adopted: { index, configuration: { voters, oldVoters, learners } } } = state;
+  const {
+    log,
+    adopted: {
+      index,
+      configuration: { voters, oldVoters, learners },
+    },
+  } = state;
   const isIn = (members: readonly (readonly NodeId[] | null)[]): boolean =>
     members.some((list) => list?.includes(state.id) === true);
   const newest = best.adopted.configuration;
   if (!isIn([voters, oldVoters, learners, newest.voters, newest.oldVoters, newest.learners])) return [];
-  const leads = state.currentTerm < highestTerm ? 'old leader'
-    : log.termAt(state.commitIndex) === state.currentTerm ? 'settled leader' : 'new leader';
+  const leads =
+    state.currentTerm < highestTerm
+      ? 'old leader'
+      : log.termAt(state.commitIndex) === state.currentTerm
+        ? 'settled leader'
+        : 'new leader';
   const isPart = best.log.termAt(log.lastIndex) === log.lastTerm;
   const allShow = best.adopted.index > highestBase;
-  return [[
-    isDown ? 'down' : state.role === 'leader' ? leads : 'follower',
-    log.lastIndex < highestBase ? 'out of reach' : isPart ? '' : 'diverged',
-    index !== best.adopted.index || (allShow && log.termAt(index) !== best.log.termAt(index)) ? 'other' : '',
-    index > state.commitIndex ? 'pending' : '', oldVoters === null ? '' : 'joint',
-    isIn([learners]) && !isIn([voters, oldVoters]) ? 'learner' : '',
-  ].join(' ')];
+  return [
+    [
+      isDown ? 'down' : state.role === 'leader' ? leads : 'follower',
+      log.lastIndex < highestBase ? 'out of reach' : isPart ? '' : 'diverged',
+      index !== best.adopted.index || (allShow && log.termAt(index) !== best.log.termAt(index)) ? 'other' : '',
+      index > state.commitIndex ? 'pending' : '',
+      oldVoters === null ? '' : 'joint',
+      isIn([learners]) && !isIn([voters, oldVoters]) ? 'learner' : '',
+    ].join(' '),
+  ];
 }
 
 describe('the situations of a cluster', () => {
@@ -129,7 +153,14 @@ describe('a new situation', () => {
   });
 
   test('is not one of longer logs and higher terms', () => {
-    const longer = situationOf([1, 2, 3], [[1, 1, 1, 4], [1, 1, 1], [1, 1, 1, 6, 6]]);
+    const longer = situationOf(
+      [1, 2, 3],
+      [
+        [1, 1, 1, 4],
+        [1, 1, 1],
+        [1, 1, 1, 6, 6],
+      ],
+    );
     expect(longer).toBe(situationOf([1, 2, 3], [[1, 1], [1], [1, 2]]));
   });
 
@@ -138,6 +169,15 @@ describe('a new situation', () => {
   });
 
   test('is one in which most are as one was', () => {
-    expect(situationOf([1, 2, 3], [[1, 1], [1, 1], [1, 2]])).not.toBe(situationOf([1, 2, 3], [[1, 1], [1], [1, 2]]));
+    expect(
+      situationOf(
+        [1, 2, 3],
+        [
+          [1, 1],
+          [1, 1],
+          [1, 2],
+        ],
+      ),
+    ).not.toBe(situationOf([1, 2, 3], [[1, 1], [1], [1, 2]]));
   });
 });

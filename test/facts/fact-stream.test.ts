@@ -5,8 +5,12 @@ import type { Facts } from '../../src/facts/facts.ts';
 class Counter {
   readonly name: string;
   heals = 0;
-  constructor(name = 'counter') { this.name = name; }
-  onHeal() { this.heals++; }
+  constructor(name = 'counter') {
+    this.name = name;
+  }
+  onHeal() {
+    this.heals++;
+  }
 }
 
 function streamOf(listeners: readonly NamedListener[]) {
@@ -39,7 +43,12 @@ test('an added listener keeps the functions that it had then', () => {
 test('an added listener keeps a name of its own', () => {
   const seen: string[] = [];
   const { facts, stream } = streamOf([]);
-  const listener = { name: 'mine', onHeal() { seen.push(this.name); } };
+  const listener = {
+    name: 'mine',
+    onHeal() {
+      seen.push(this.name);
+    },
+  };
   stream.add('owner', listener);
   facts.onHeal();
   expect(seen).toEqual(['mine']);
@@ -54,7 +63,11 @@ test.each([undefined, null, false])('a member that is %s is not called', (onHeal
 
 test('an error is reported with the owner of the listener that threw it, even if two owners have added the same one', () => {
   const { facts, stream, thrown } = streamOf([new Counter()]);
-  const broken = { onHeal() { throw new Error('broken'); } };
+  const broken = {
+    onHeal() {
+      throw new Error('broken');
+    },
+  };
   stream.add('one', broken);
   stream.add('other', broken);
   facts.onHeal();

@@ -27,16 +27,22 @@ test('snapshots are taken, installed and started from', () => {
   history.install(b, a);
   history.restart(b, 3);
   expect(history.reached()).toMatchObject({
-    'snapshot-taken': 1, 'snapshot-installed': 1, 'restarted-from-a-snapshot': 1,
-    'snapshot-met-a-conflicting-suffix': 0, 'snapshot-kept-a-suffix': 0, 'crash-between-snapshot-and-trim': 0,
+    'snapshot-taken': 1,
+    'snapshot-installed': 1,
+    'restarted-from-a-snapshot': 1,
+    'snapshot-met-a-conflicting-suffix': 0,
+    'snapshot-kept-a-suffix': 0,
+    'crash-between-snapshot-and-trim': 0,
   });
 });
 
 test('a snapshot meets a conflicting suffix, or one that it keeps, or a log that is only short', () => {
-  const tell = (log: readonly number[]) => (history: History): void => {
-    const a = snapshotted(history);
-    history.install(history.node(2, log), a);
-  };
+  const tell =
+    (log: readonly number[]) =>
+    (history: History): void => {
+      const a = snapshotted(history);
+      history.install(history.node(2, log), a);
+    };
   for (const [log, conflict, kept] of [
     [[1, 1, 1, 1], 1, 0],
     [[1, 2], 1, 0],
@@ -49,14 +55,19 @@ test('a snapshot meets a conflicting suffix, or one that it keeps, or a log that
 });
 
 test('a crash between a snapshot and the trim counts if the snapshot is there afterwards', () => {
-  for (const [survives, times] of [[true, 1], [false, 0]] as const) {
-    expect(count('crash-between-snapshot-and-trim', (history) => {
-      const a = snapshotted(history);
-      a.log.base = 0;
-      history.checks.facts.onCrash(a, { unsynced: 0, kept: 0, torn: false });
-      if (!survives) a.snapshot = null;
-      history.checks.facts.onBoot(a);
-    })).toBe(times);
+  for (const [survives, times] of [
+    [true, 1],
+    [false, 0],
+  ] as const) {
+    expect(
+      count('crash-between-snapshot-and-trim', (history) => {
+        const a = snapshotted(history);
+        a.log.base = 0;
+        history.checks.facts.onCrash(a, { unsynced: 0, kept: 0, torn: false });
+        if (!survives) a.snapshot = null;
+        history.checks.facts.onBoot(a);
+      }),
+    ).toBe(times);
   }
 });
 
@@ -71,7 +82,9 @@ test('chunks come late or twice, are sent again, or start again', () => {
   history.checks.facts.onChunk(b, 9, 0, 0);
   history.checks.facts.onChunk(b, 9, 4, 4);
   expect(history.reached()).toMatchObject({
-    'snapshot-transfer-resumed': 1, 'snapshot-chunk-repeated-or-late': 0, 'snapshot-transfer-restarted': 0,
+    'snapshot-transfer-resumed': 1,
+    'snapshot-chunk-repeated-or-late': 0,
+    'snapshot-transfer-restarted': 0,
   });
   history.checks.facts.onChunk(b, 9, 0, 8);
   history.checks.facts.onChunk(b, 9, 0, 0);
@@ -94,19 +107,27 @@ test('configurations are committed, learners promoted, and one rolled back', () 
   a.configuration = committed;
   history.checks.facts.onConfiguration(a, dropped, committed);
   expect(history.reached()).toMatchObject({
-    'configuration-committed': 2, 'learner-promoted': 1, 'joint-configuration-committed': 0, 'configuration-rolled-back': 1,
+    'configuration-committed': 2,
+    'learner-promoted': 1,
+    'joint-configuration-committed': 0,
+    'configuration-rolled-back': 1,
   });
 });
 
 test('a joint configuration survived a leader change if a leader of a later term ends it', () => {
-  for (const [later, times] of [[true, 1], [false, 0]] as const) {
-    expect(count('joint-configuration-survived-a-leader-change', (history) => {
-      const a = history.node(1, [1]);
-      history.lead(a, 1, [1, 2]);
-      history.configure(a, configuration([4], { oldVoters: [1, 2, 3] }));
-      if (later) history.lead(a, 2, [1, 2, 4]);
-      history.configure(a, configuration([4]));
-    })).toBe(times);
+  for (const [later, times] of [
+    [true, 1],
+    [false, 0],
+  ] as const) {
+    expect(
+      count('joint-configuration-survived-a-leader-change', (history) => {
+        const a = history.node(1, [1]);
+        history.lead(a, 1, [1, 2]);
+        history.configure(a, configuration([4], { oldVoters: [1, 2, 3] }));
+        if (later) history.lead(a, 2, [1, 2, 4]);
+        history.configure(a, configuration([4]));
+      }),
+    ).toBe(times);
   }
 });
 
@@ -119,16 +140,23 @@ test('a leader that steps down for its own removal did not lack a quorum', () =>
   history.role(a, 'follower');
   history.role(a, 'candidate', 2);
   expect(history.reached()).toMatchObject({
-    'leader-removed-while-it-led': 1, 'leader-stepped-down-without-a-quorum': 0, 'removed-node-stood-for-election': 1,
+    'leader-removed-while-it-led': 1,
+    'leader-stepped-down-without-a-quorum': 0,
+    'removed-node-stood-for-election': 1,
   });
 });
 
 test('a newcomer is caught up by a snapshot, and a founder only gets one', () => {
-  for (const [id, times] of [[9, 1], [2, 0]] as const) {
-    expect(count('node-added-caught-up-by-snapshot', (history) => {
-      const a = snapshotted(history);
-      history.install(history.node(id), a);
-    })).toBe(times);
+  for (const [id, times] of [
+    [9, 1],
+    [2, 0],
+  ] as const) {
+    expect(
+      count('node-added-caught-up-by-snapshot', (history) => {
+        const a = snapshotted(history);
+        history.install(history.node(id), a);
+      }),
+    ).toBe(times);
   }
 });
 
@@ -147,7 +175,7 @@ test.each([
   expect(count(goal, (history) => history.checks.facts.onRefused(history.node(1), 'not-a-member', asked))).toBe(0);
 });
 
-test('an answer with an index that was in the log when the attempt came is from the session\'s cache', () => {
+test("an answer with an index that was in the log when the attempt came is from the session's cache", () => {
   for (const [position, compacted, hit, afterSnapshot] of [
     [4, false, 0, 0],
     [3, false, 1, 0],
@@ -192,32 +220,43 @@ test('reads are served by a leader that has asked, by its lease at once, and by 
   serve(a, 'stale', true);
   serve(b, 'stale', true);
   expect(history.reached()).toMatchObject({
-    'read-by-read-index': 1, 'read-by-lease': 1, 'lease-expired-under-a-partition': 1, 'follower-read-served': 1,
-    'stale-read-served-by-a-follower': 1, 'read-waited-for-the-no-op': 0,
+    'read-by-read-index': 1,
+    'read-by-lease': 1,
+    'lease-expired-under-a-partition': 1,
+    'follower-read-served': 1,
+    'stale-read-served-by-a-follower': 1,
+    'read-waited-for-the-no-op': 0,
   });
 });
 
 test('a read that came before the no-op was committed has waited for it', () => {
-  expect(count('read-waited-for-the-no-op', (history) => {
-    const a = history.node(1, [1]);
-    history.lead(a, 2, [1, 2]);
-    const asked = asks({ kind: 'read', way: 'readIndex' });
-    history.checks.facts.onAsked(a, asked, false, 1);
-    history.append(a, 2);
-    history.commit(a, 2);
-    history.checks.facts.onAcknowledged(a, 2, true, asked, null);
-  })).toBe(1);
+  expect(
+    count('read-waited-for-the-no-op', (history) => {
+      const a = history.node(1, [1]);
+      history.lead(a, 2, [1, 2]);
+      const asked = asks({ kind: 'read', way: 'readIndex' });
+      history.checks.facts.onAsked(a, asked, false, 1);
+      history.append(a, 2);
+      history.commit(a, 2);
+      history.checks.facts.onAcknowledged(a, 2, true, asked, null);
+    }),
+  ).toBe(1);
 });
 
 test('a stale read went back if somebody had completed at a higher position before it was invoked', () => {
-  for (const [position, times] of [[6, 1], [7, 0]] as const) {
-    expect(count('stale-read-went-back', (history) => {
-      const [write, stale] = [asks(), asks({ client: 2, kind: 'read', way: 'stale' })];
-      history.checks.facts.onInvoked(write);
-      history.checks.facts.onReturned(write, 7, null);
-      history.checks.facts.onInvoked(stale);
-      history.checks.facts.onReturned(stale, position, null);
-    })).toBe(times);
+  for (const [position, times] of [
+    [6, 1],
+    [7, 0],
+  ] as const) {
+    expect(
+      count('stale-read-went-back', (history) => {
+        const [write, stale] = [asks(), asks({ client: 2, kind: 'read', way: 'stale' })];
+        history.checks.facts.onInvoked(write);
+        history.checks.facts.onReturned(write, 7, null);
+        history.checks.facts.onInvoked(stale);
+        history.checks.facts.onReturned(stale, position, null);
+      }),
+    ).toBe(times);
   }
 });
 

@@ -17,23 +17,29 @@ test('goals have different names, and start at zero', () => {
 });
 
 test('two leaders at once count if their terms differ and both are there', () => {
-  expect(count('two-leaders-at-once-in-different-terms', (history) => {
-    const [a, b] = [history.node(1), history.node(2)];
-    history.lead(a, 1, [1, 2]);
-    history.role(a, 'follower', 2);
-    history.lead(b, 2, [1, 2]);
-  })).toBe(0);
-  expect(count('two-leaders-at-once-in-different-terms', (history) => {
-    history.lead(history.node(1), 1, [1, 2]);
-    history.lead(history.node(2), 2, [2, 3]);
-  })).toBe(1);
+  expect(
+    count('two-leaders-at-once-in-different-terms', (history) => {
+      const [a, b] = [history.node(1), history.node(2)];
+      history.lead(a, 1, [1, 2]);
+      history.role(a, 'follower', 2);
+      history.lead(b, 2, [1, 2]);
+    }),
+  ).toBe(0);
+  expect(
+    count('two-leaders-at-once-in-different-terms', (history) => {
+      history.lead(history.node(1), 1, [1, 2]);
+      history.lead(history.node(2), 2, [2, 3]);
+    }),
+  ).toBe(1);
 });
 
 test('a leader crowned late leads a term below one that was led before', () => {
-  expect(count('leader-of-an-old-term-crowned-late', (history) => {
-    history.lead(history.node(1), 2, [1, 2]);
-    history.lead(history.node(2), 1, [2, 3]);
-  })).toBe(1);
+  expect(
+    count('leader-of-an-old-term-crowned-late', (history) => {
+      history.lead(history.node(1), 2, [1, 2]);
+      history.lead(history.node(2), 1, [2, 3]);
+    }),
+  ).toBe(1);
 });
 
 test('a split vote needs two candidates in a term that nobody won', () => {
@@ -86,14 +92,16 @@ test('an older entry is committed indirectly by a leader, not by a follower', ()
 });
 
 test('a follower that lagged far behind this leader has caught up with it', () => {
-  expect(count('lagging-follower-caught-up', (history) => {
-    const a = history.node(1, [1, 1, 1, 1, 1, 1, 1, 1, 1]);
-    history.lead(a, 2, [1, 2]);
-    history.checks.facts.onProgress(a, 2, 0, 1, 2);
-    history.checks.facts.onProgress(a, 2, 1, 9, 10);
-    history.checks.facts.onProgress(a, 2, 9, 9, 10);
-    history.checks.facts.onProgress(a, 3, 0, 9, 10);
-  })).toBe(1);
+  expect(
+    count('lagging-follower-caught-up', (history) => {
+      const a = history.node(1, [1, 1, 1, 1, 1, 1, 1, 1, 1]);
+      history.lead(a, 2, [1, 2]);
+      history.checks.facts.onProgress(a, 2, 0, 1, 2);
+      history.checks.facts.onProgress(a, 2, 1, 9, 10);
+      history.checks.facts.onProgress(a, 2, 9, 9, 10);
+      history.checks.facts.onProgress(a, 3, 0, 9, 10);
+    }),
+  ).toBe(1);
 });
 
 test('crashes: what was lost, what survived, what was torn, what starts over', () => {
@@ -141,9 +149,11 @@ test('pre-votes refused count, and vote requests ignored by those who know a lea
   expect(count('pre-vote-refused', (history) => history.checks.facts.onPreVoteRefused(history.node(1)))).toBe(1);
   const ignored = 'vote-request-ignored-while-a-leader-was-heard';
   expect(count(ignored, (history) => history.checks.facts.onVoteRequestIgnored(history.node(1)))).toBe(0);
-  expect(count(ignored, (history) => {
-    const a = history.node(1);
-    a.leader = 2;
-    history.checks.facts.onVoteRequestIgnored(a);
-  })).toBe(1);
+  expect(
+    count(ignored, (history) => {
+      const a = history.node(1);
+      a.leader = 2;
+      history.checks.facts.onVoteRequestIgnored(a);
+    }),
+  ).toBe(1);
 });

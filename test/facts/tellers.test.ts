@@ -8,28 +8,46 @@ const ignore = () => {};
 
 class Healed {
   calls = 0;
-  onHeal() { this.calls++; }
+  onHeal() {
+    this.calls++;
+  }
 }
 
 class Retried {
   calls = 0;
-  onRetried() { this.calls++; }
+  onRetried() {
+    this.calls++;
+  }
 }
 
-describe.each([['generated code', tellerOf], ['loops', loopingTeller]])('a teller with %s', (_kind, create) => {
+describe.each([
+  ['generated code', tellerOf],
+  ['loops', loopingTeller],
+])('a teller with %s', (_kind, create) => {
   test('passes five values to each listener, in their order, and then to the next teller', () => {
     const log: unknown[] = [];
     const node = new History([]).node(1);
-    const teller = create([{ onProgress: (...values) => log.push(values) }, {}, { onProgress: (_, b) => log.push(b) }], ignore);
-    teller.next = Object.assign(new Facts(), { onProgress: (...values: readonly unknown[]) => log.push(values.at(-1)) });
+    const teller = create(
+      [{ onProgress: (...values) => log.push(values) }, {}, { onProgress: (_, b) => log.push(b) }],
+      ignore,
+    );
+    teller.next = Object.assign(new Facts(), {
+      onProgress: (...values: readonly unknown[]) => log.push(values.at(-1)),
+    });
     teller.onProgress(node, 2, 3, 4, 5);
     expect(log).toEqual([[node, 2, 3, 4, 5], 2, 5]);
   });
 
   test('reports a listener that throws, and continues with the next', () => {
     const log: unknown[] = [];
-    const broken = { onHeal() { throw new Error('broken'); } };
-    create([{}, broken, { onHeal: () => log.push('next') }], (place, error) => log.push([place, String(error)])).onHeal();
+    const broken = {
+      onHeal() {
+        throw new Error('broken');
+      },
+    };
+    create([{}, broken, { onHeal: () => log.push('next') }], (place, error) =>
+      log.push([place, String(error)]),
+    ).onHeal();
     expect(log).toEqual([[1, 'Error: broken'], 'next']);
   });
 
@@ -43,7 +61,9 @@ describe.each([['generated code', tellerOf], ['loops', loopingTeller]])('a telle
   test('serves other listeners than earlier tellers had: more, fewer, and of other classes', () => {
     for (const classes of [[Healed], [Healed, Retried], [Retried, Healed], [Retried], [Healed]]) {
       const listeners = classes.map((Listener) => new Listener());
-      const teller = create(listeners, (_place, error) => { throw error; });
+      const teller = create(listeners, (_place, error) => {
+        throw error;
+      });
       teller.onHeal();
       teller.onRetried();
       expect(listeners.map(({ calls }) => calls)).toEqual(classes.map(() => 1));

@@ -6,10 +6,13 @@ import { printable } from '../../src/base/printable.ts';
 import { commandLine } from '../../src/io/invocation.ts';
 
 describe.runIf(process.platform !== 'win32')('a printed command', () => {
-  test.each(["it's here.json", 'a b', 'line\nbreak \\ and \'quote\'.json', '\u001b[2J', '$(echo no)'])('passes %j on as it is, in one line', (word) => {
-    const line = commandLine('replay', word);
-    expect(printable(line)).toBe(line);
-    const echoed = line.replace(/^.* replay /, "printf '%s' ");
-    expect(execFileSync('bash', ['-c', echoed], { encoding: 'utf8' })).toBe(word);
-  });
+  test.each(["it's here.json", 'a b', "line\nbreak \\ and 'quote'.json", '\u001b[2J', '$(echo no)'])(
+    'passes %j on as it is, in one line',
+    (word) => {
+      const line = commandLine('replay', word);
+      expect(printable(line)).toBe(line);
+      const echoed = line.replace(/^.* replay /, "printf '%s' ");
+      expect(execFileSync('bash', ['-c', echoed], { encoding: 'utf8' })).toBe(word);
+    },
+  );
 });

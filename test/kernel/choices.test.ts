@@ -50,7 +50,10 @@ describe('seeded choices', () => {
   });
 
   test('of what is damaged have a stream of their own, and are within what there is', () => {
-    const disks = [new SeededChoices('a'), new SeededChoices('a')].map((choices) => ({ choices, disk: choices.of('disk/1') }));
+    const disks = [new SeededChoices('a'), new SeededChoices('a')].map((choices) => ({
+      choices,
+      disk: choices.of('disk/1'),
+    }));
     const [hurt, spared] = disks;
     const records = Array.from({ length: 200 }, (_, i) => hurt?.disk.decide(damagedRecord, i + 1, 5));
     expect(new Set(records)).toEqual(new Set([0, 1, 2, 3, 4]));
@@ -64,13 +67,16 @@ describe('seeded choices', () => {
     const link = choices.of('net/1>2');
     link.decide(messageFate, 1, odds(0, body), 'm');
     choices.reseed('b');
-    expect([1, 2, 3].map((n) => link.decide(messageFate, n, odds(0, body), 'm').delayUs)).toEqual(delays(new SeededChoices('b'), 3));
-    expect(choices.of('disk/7').decide(syncTime, 1, body)).toBe(new SeededChoices('b').of('disk/7').decide(syncTime, 1, body));
+    expect([1, 2, 3].map((n) => link.decide(messageFate, n, odds(0, body), 'm').delayUs)).toEqual(
+      delays(new SeededChoices('b'), 3),
+    );
+    expect(choices.of('disk/7').decide(syncTime, 1, body)).toBe(
+      new SeededChoices('b').of('disk/7').decide(syncTime, 1, body),
+    );
   });
 
   test('consume the same draws whatever is set and whatever comes out', () => {
-    const settings = [0, 500_000, 1_000_000]
-      .flatMap((ppm) => [body, tailed].map((latency) => ({ ppm, latency })));
+    const settings = [0, 500_000, 1_000_000].flatMap((ppm) => [body, tailed].map((latency) => ({ ppm, latency })));
     const after = settings.map(({ ppm, latency }) => {
       const choices = new SeededChoices('a');
       const link = choices.of('net/1>2');
@@ -85,14 +91,16 @@ describe('seeded choices', () => {
   });
 
   test.prop([fc.string({ minLength: 1 }), fc.nat(5000), fc.nat(5000), fc.nat(1_000_000), fc.nat(100_000)])(
-    'a latency is a whole number within its bounds', (seed, minUs, aboveUs, tailPpm, furtherUs) => {
+    'a latency is a whole number within its bounds',
+    (seed, minUs, aboveUs, tailPpm, furtherUs) => {
       const latency = { minUs, medianUs: minUs + aboveUs, tailPpm, maxUs: minUs + aboveUs + furtherUs };
       for (const us of delays(new SeededChoices(seed), 20, latency)) {
         expect(Number.isSafeInteger(us)).toBe(true);
         expect(us).toBeGreaterThanOrEqual(minUs);
         expect(us).toBeLessThanOrEqual(latency.maxUs);
       }
-    });
+    },
+  );
 
   test('latencies without a tail lie around the median; a tail comes as often as it is set, and each doubling half as often', () => {
     const plain = delays(new SeededChoices('a'), 2000);
@@ -113,11 +121,23 @@ const clientOdds: ClientOdds = { latency: body, lossPpm: 100_000, duplicatePpm: 
 
 /** Asks one decision of each kind of subject, of the same ones each time. */
 function everySubject(choices: Choices): () => readonly unknown[] {
-  const [link, disk, timers, client] = [choices.of('net/2>5'), choices.of('disk/2'), choices.of('timer/2'), choices.of('client/1')];
+  const [link, disk, timers, client] = [
+    choices.of('net/2>5'),
+    choices.of('disk/2'),
+    choices.of('timer/2'),
+    choices.of('client/1'),
+  ];
   return () => [
-    { ...link.decide(messageFate, 0, odds(500_000, tailed), 'm') }, disk.decide(syncTime, 0, body), disk.decide(survivingRecords, 0, 100), disk.decide(tornRecord, 0, 500_000),
-    disk.decide(damagedRecord, 0, 100), timers.decide(timeout, 0, { node: 2, minUs: 300, maxUs: 600 }, 't'), client.decide(pace, 0, body), client.decide(nextOperation, 0, (draw) => draw.below(100)),
-    client.decide(requestFate, 0, clientOdds), client.decide(answerFate, 0, clientOdds),
+    { ...link.decide(messageFate, 0, odds(500_000, tailed), 'm') },
+    disk.decide(syncTime, 0, body),
+    disk.decide(survivingRecords, 0, 100),
+    disk.decide(tornRecord, 0, 500_000),
+    disk.decide(damagedRecord, 0, 100),
+    timers.decide(timeout, 0, { node: 2, minUs: 300, maxUs: 600 }, 't'),
+    client.decide(pace, 0, body),
+    client.decide(nextOperation, 0, (draw) => draw.below(100)),
+    client.decide(requestFate, 0, clientOdds),
+    client.decide(answerFate, 0, clientOdds),
   ];
 }
 
@@ -125,14 +145,27 @@ describe('calm choices', () => {
   const calm = new CalmChoices([2, 5, 7]);
 
   test('are calm: median latencies, nothing lost or doubled, a crash keeps all and tears nothing', () => {
-    expect(calm.of('net/2>5').decide(messageFate, 1, odds(1_000_000, tailed), 'm')).toMatchObject({ lost: false, duplicated: false, delayUs: 1000 });
-    expect([calm.of('disk/2').decide(syncTime, 1, tailed), calm.of('client/1').decide(pace, 1, tailed)]).toEqual([1000, 1000]);
-    expect([calm.of('disk/2').decide(survivingRecords, 1, 7), calm.of('disk/2').decide(tornRecord, 1, 1_000_000)]).toEqual([7, false]);
-    expect([calm.of('disk/2').decide(damagedRecord, 1, 7), calm.of('disk/2').decide(damagedRecord, 2, 0)]).toEqual([6, 0]);
+    expect(calm.of('net/2>5').decide(messageFate, 1, odds(1_000_000, tailed), 'm')).toMatchObject({
+      lost: false,
+      duplicated: false,
+      delayUs: 1000,
+    });
+    expect([calm.of('disk/2').decide(syncTime, 1, tailed), calm.of('client/1').decide(pace, 1, tailed)]).toEqual([
+      1000, 1000,
+    ]);
+    expect([
+      calm.of('disk/2').decide(survivingRecords, 1, 7),
+      calm.of('disk/2').decide(tornRecord, 1, 1_000_000),
+    ]).toEqual([7, false]);
+    expect([calm.of('disk/2').decide(damagedRecord, 1, 7), calm.of('disk/2').decide(damagedRecord, 2, 0)]).toEqual([
+      6, 0,
+    ]);
   });
 
   test('let nodes time out in their order', () => {
-    expect([2, 5, 7].map((node) => calm.of(`timer/${node}`).decide(timeout, 1, { node, minUs: 300, maxUs: 600 }, 't'))).toEqual([300, 400, 500]);
+    expect(
+      [2, 5, 7].map((node) => calm.of(`timer/${node}`).decide(timeout, 1, { node, minUs: 300, maxUs: 600 }, 't')),
+    ).toEqual([300, 400, 500]);
   });
 
   test('where all is still let nobody time out, until they are woken up; a timer without a range runs as ever', () => {
@@ -168,21 +201,34 @@ describe('a table of decisions', () => {
   });
 
   test('binds no decision that is made after it was reseeded, over a seed and over calm', () => {
-    const table = { 'net/1>2/m/1/delay': 7, 'net/1>2/m/2/delay': 8, 'client/1/operation/1': 'mine', 'client/1/operation/2': null };
+    const table = {
+      'net/1>2/m/1/delay': 7,
+      'net/1>2/m/2/delay': 8,
+      'client/1/operation/1': 'mine',
+      'client/1/operation/2': null,
+    };
     for (const fallback of [new SeededChoices('a'), new CalmChoices([1, 2])]) {
       const choices = scriptedChoices(table, fallback);
       const link = choices.of('net/1>2');
       const client = choices.of('client/1');
-      expect([link.decide(messageFate, 1, odds(0, body), 'm').delayUs, client.decide(nextOperation, 1, () => 'drawn')]).toEqual([7, 'mine']);
+      expect([
+        link.decide(messageFate, 1, odds(0, body), 'm').delayUs,
+        client.decide(nextOperation, 1, () => 'drawn'),
+      ]).toEqual([7, 'mine']);
       choices.reseed('b');
       const drawn = new SeededChoices('b').of('net/1>2').decide(messageFate, 1, odds(0, body), 'm').delayUs;
       expect(drawn).not.toBe(8);
-      expect([link.decide(messageFate, 2, odds(0, body), 'm').delayUs, client.decide(nextOperation, 2, () => 'drawn')]).toEqual([drawn, 'drawn']);
+      expect([
+        link.decide(messageFate, 2, odds(0, body), 'm').delayUs,
+        client.decide(nextOperation, 2, () => 'drawn'),
+      ]).toEqual([drawn, 'drawn']);
     }
   });
 
   test.each<Json>([null, -1, 1.5, 'soon', true, {}])('has no %j for a time', (value) => {
-    expect(() => delays(scriptedChoices({ 'net/1>2/m/1/delay': value }, new SeededChoices('a')), 1)).toThrow('does not fit');
+    expect(() => delays(scriptedChoices({ 'net/1>2/m/1/delay': value }, new SeededChoices('a')), 1)).toThrow(
+      'does not fit',
+    );
   });
 
   test.each<Json>([null, 1, 'yes'])('has no %j for yes or no', (value) => {
@@ -197,17 +243,22 @@ describe('a table of decisions', () => {
   });
 
   test('names what a fault damages, and takes it from the table', () => {
-    const faults = [{ at: 30_000, type: 'bitRot', node: 1 }, { at: 40_000, type: 'crash', node: 1, downUs: 100 }] as const;
+    const faults = [
+      { at: 30_000, type: 'bitRot', node: 1 },
+      { at: 40_000, type: 'crash', node: 1, downUs: 100 },
+    ] as const;
     const { table } = record(registerCase({ faults }));
     const drawn = table.get('disk/1/damage/1/record');
     expect(drawn).toEqual(expect.any(Number));
     const refusal = (overrides: Readonly<Record<string, Json>>): string | undefined =>
       chronicle(registerCase({ faults }, { overrides })).lines.find((line) => line.includes('refused 1'));
     expect(refusal({})).toBeDefined();
-    expect(chronicle(registerCase({ faults }, { overrides: { 'disk/1/damage/1/record': drawn ?? null } })).outcome)
-      .toEqual(chronicle(registerCase({ faults })).outcome);
-    expect(chronicle(registerCase({ faults }, { overrides: { 'disk/1/damage/1/record': 0 } })).outcome.digest)
-      .not.toBe(chronicle(registerCase({ faults })).outcome.digest);
+    expect(
+      chronicle(registerCase({ faults }, { overrides: { 'disk/1/damage/1/record': drawn ?? null } })).outcome,
+    ).toEqual(chronicle(registerCase({ faults })).outcome);
+    expect(chronicle(registerCase({ faults }, { overrides: { 'disk/1/damage/1/record': 0 } })).outcome.digest).not.toBe(
+      chronicle(registerCase({ faults })).outcome.digest,
+    );
   });
 
   test('names every decision of a run, each once', () => {
@@ -219,12 +270,21 @@ describe('a table of decisions', () => {
       for (const id of names) kinds.add(id.replace(/\d+>\d+|\d+/g, 'N'));
     }
     expect([...kinds].sort()).toEqual([
-      'client/N/answer/N/delay', 'client/N/answer/N/lost', 'client/N/operation/N', 'client/N/pace/N',
-      'client/N/request/N/delay', 'client/N/request/N/duplicateDelay', 'client/N/request/N/duplicated',
+      'client/N/answer/N/delay',
+      'client/N/answer/N/lost',
+      'client/N/operation/N',
+      'client/N/pace/N',
+      'client/N/request/N/delay',
+      'client/N/request/N/duplicateDelay',
+      'client/N/request/N/duplicated',
       'client/N/request/N/lost',
-      'disk/N/crash/N/missing', 'disk/N/crash/N/survivors', 'disk/N/crash/N/torn', 'disk/N/sync/N/time',
-      ...['answer', 'forward'].flatMap((kind) => ['delay', 'duplicateDelay', 'duplicated', 'fragile', 'lost']
-        .map((what) => `net/N/${kind}/N/${what}`)),
+      'disk/N/crash/N/missing',
+      'disk/N/crash/N/survivors',
+      'disk/N/crash/N/torn',
+      'disk/N/sync/N/time',
+      ...['answer', 'forward'].flatMap((kind) =>
+        ['delay', 'duplicateDelay', 'duplicated', 'fragile', 'lost'].map((what) => `net/N/${kind}/N/${what}`),
+      ),
       'timer/N/resend/N',
     ]);
   });
@@ -248,20 +308,28 @@ describe('a table of decisions', () => {
 });
 
 /** The decisions of a Case's run. */
-function record(testCase: Case):
-{ readonly table: ReadonlyMap<string, Json>; readonly names: readonly string[] } {
+function record(testCase: Case): { readonly table: ReadonlyMap<string, Json>; readonly names: readonly string[] } {
   const { choices, table } = recordedChoices(makeChoices(testCase.plan, testCase.choices));
   const names: string[] = [];
   const set = table.set.bind(table);
-  table.set = (id, value) => { names.push(id); return set(id, value); };
+  table.set = (id, value) => {
+    names.push(id);
+    return set(id, value);
+  };
   const settings = registerSystem.parseSettings(testCase.plan.settings);
   const workload = registerSystem.workload(testCase.plan.workload.mix);
   if (!settings.ok || !workload.ok) throw new Error('the Case does not parse');
   const { protocol, points } = registerSystem;
-  const { simulator } = setUp(protocol, { ...testCase.plan, settings: testCase.plan.settings }, {
-    choices, points, workload: workload.value,
-    observers: (moment) => [registerSystem.inspect(settings.value, moment).observer],
-  });
+  const { simulator } = setUp(
+    protocol,
+    { ...testCase.plan, settings: testCase.plan.settings },
+    {
+      choices,
+      points,
+      workload: workload.value,
+      observers: (moment) => [registerSystem.inspect(settings.value, moment).observer],
+    },
+  );
   drive(simulator, protocol, Infinity, () => false);
   return { table, names };
 }
@@ -269,23 +337,32 @@ function record(testCase: Case):
 describe('what a run is made of', () => {
   test('a fault that is taken away leaves the luck of the other subjects as it was', () => {
     // Node 3 is cut off, or not; the clients of nodes 1 and 2 have the same operations and the same luck.
-    const operations = (lines: readonly string[], client: number): readonly string[] => lines
-      .filter((line) => line.includes(`invoked ${client}/`)).map((line) => line.split(' ').slice(2).join(' ')).slice(0, 6);
+    const operations = (lines: readonly string[], client: number): readonly string[] =>
+      lines
+        .filter((line) => line.includes(`invoked ${client}/`))
+        .map((line) => line.split(' ').slice(2).join(' '))
+        .slice(0, 6);
     const free = chronicle(registerCase()).lines;
     const cut = chronicle(registerCase({ faults: [{ at: 0, type: 'isolate', node: 3, mates: 0 }] })).lines;
     for (const client of [1, 2, 3, 4]) {
       expect(operations(cut, client)).toHaveLength(6);
       expect(operations(cut, client)).toEqual(operations(free, client));
     }
-    const toTwo = (lines: readonly string[]): readonly string[] => lines.filter((line) => line.includes('stepped 2') && timeOf(line) < 5000);
+    const toTwo = (lines: readonly string[]): readonly string[] =>
+      lines.filter((line) => line.includes('stepped 2') && timeOf(line) < 5000);
     expect(toTwo(cut)).toEqual(toTwo(free));
     expect(cut).not.toEqual(free);
   });
 
   test('a node that is taken out renumbers nobody', () => {
-    const choices = (nodes: readonly number[]): readonly string[] => chronicle(registerCase({
-      nodes, workload: { ...registerPlan.workload, clients: 0 }, faults: [{ at: 100, type: 'request', node: 3, command: { type: 'read' } }],
-    })).lines.filter((line) => / stepped [13] /.test(line) && timeOf(line) < 90_000);
+    const choices = (nodes: readonly number[]): readonly string[] =>
+      chronicle(
+        registerCase({
+          nodes,
+          workload: { ...registerPlan.workload, clients: 0 },
+          faults: [{ at: 100, type: 'request', node: 3, command: { type: 'read' } }],
+        }),
+      ).lines.filter((line) => / stepped [13] /.test(line) && timeOf(line) < 90_000);
     expect(choices([1, 3])).toEqual(choices([1, 2, 3]));
     expect(choices([1, 3])).toHaveLength(3);
   });
@@ -299,9 +376,16 @@ describe('other luck from an event on', () => {
   /** The lines up to the event, of which there are as many as the run of that many events has. */
   function before(lines: readonly string[]): readonly string[] {
     const short: string[] = [];
-    run({ ...registerCase(), maxEvents: atEvent - 1 }, registerSystem, [(moment) => ({
-      sent: () => { short.push(`${moment.event}`); }, stepped: () => { short.push(`${moment.event}`); },
-    })]);
+    run({ ...registerCase(), maxEvents: atEvent - 1 }, registerSystem, [
+      (moment) => ({
+        sent: () => {
+          short.push(`${moment.event}`);
+        },
+        stepped: () => {
+          short.push(`${moment.event}`);
+        },
+      }),
+    ]);
     return lines.filter((line) => / (sent|stepped) /.test(line)).slice(0, short.length);
   }
 
@@ -321,7 +405,8 @@ describe('other luck from an event on', () => {
   test('changes only what follows in a run that is calm, or that a table tells, and is drawn like any other luck', () => {
     const { table } = record(registerCase());
     const overrides = Object.fromEntries(table);
-    const told = (luck: Partial<Case['choices']>): readonly string[] => chronicle(registerCase({}, { overrides, ...luck })).lines;
+    const told = (luck: Partial<Case['choices']>): readonly string[] =>
+      chronicle(registerCase({}, { overrides, ...luck })).lines;
     const other = reseeded('x').lines;
     for (const fallback of ['calm', 'seeded'] as const) {
       expect(told({ fallback })).toEqual(chronicle(registerCase()).lines);
@@ -335,8 +420,20 @@ describe('other luck from an event on', () => {
   });
 
   test('that is the same luck changes nothing but what was drawn before', () => {
-    expect(chronicle(registerCase({}, { reseed: [{ atEvent: 1, seed: registerPlan.seed }] })).lines[0]).toBe('0 phase chaos');
-    const twice = chronicle(registerCase({}, { reseed: [{ atEvent, seed: 'x' }, { atEvent: atEvent + 100, seed: 'y' }] }));
+    expect(chronicle(registerCase({}, { reseed: [{ atEvent: 1, seed: registerPlan.seed }] })).lines[0]).toBe(
+      '0 phase chaos',
+    );
+    const twice = chronicle(
+      registerCase(
+        {},
+        {
+          reseed: [
+            { atEvent, seed: 'x' },
+            { atEvent: atEvent + 100, seed: 'y' },
+          ],
+        },
+      ),
+    );
     expect(twice.lines).not.toEqual(reseeded('x').lines);
     expect(before(twice.lines)).toEqual(before(reseeded('x').lines));
   });

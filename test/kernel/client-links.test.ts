@@ -7,14 +7,20 @@ import { counting, type Played, play, quiet, timeOf } from '../support/puppet.ts
 
 /** One client of two nodes that answer everything. Journeys take 10 us, and attempts time out after 5 ms. */
 function serve(
-  workload: Partial<WorkloadSettings>, table: { readonly [name: string]: Json } = {}, faults: readonly Fault[] = [],
+  workload: Partial<WorkloadSettings>,
+  table: { readonly [name: string]: Json } = {},
+  faults: readonly Fault[] = [],
 ): Played {
-  return play({
-    step: (_node, event) => (event.type === 'request'
-      ? [{ type: 'reply', request: event.request, answer: { type: 'ok', result: null } }] : []),
-  }, { workload: { ...quiet.workload, clients: 1, ...workload }, faults, phases: { chaosUs: 20_000, calmUs: 0 } }, {
-    workload: { client: counting, probes: [] }, choices: scriptedChoices(table, new CalmChoices([1, 2])),
-  });
+  return play(
+    {
+      step: (_node, event) =>
+        event.type === 'request'
+          ? [{ type: 'reply', request: event.request, answer: { type: 'ok', result: null } }]
+          : [],
+    },
+    { workload: { ...quiet.workload, clients: 1, ...workload }, faults, phases: { chaosUs: 20_000, calmUs: 0 } },
+    { workload: { client: counting, probes: [] }, choices: scriptedChoices(table, new CalmChoices([1, 2])) },
+  );
 }
 
 describe('between a client and the nodes', () => {
@@ -44,9 +50,11 @@ describe('between a client and the nodes', () => {
 
   test('losses and duplicates are as frequent as the plan says', () => {
     const count = (workload: Partial<WorkloadSettings>): readonly number[] => {
-      const played = play({}, {
-        workload: { ...quiet.workload, clients: 20, timeoutUs: 500, attempts: 1, ...workload },
-      }, { choices: new SeededChoices('odds') });
+      const played = play(
+        {},
+        { workload: { ...quiet.workload, clients: 20, timeoutUs: 500, attempts: 1, ...workload } },
+        { choices: new SeededChoices('odds') },
+      );
       return [played.find('attempted').length, played.find('stepped', 'request').length];
     };
     const [sent = 0, arrived = 0] = count({ lossPpm: 250_000 });
@@ -60,17 +68,30 @@ describe('between a client and the nodes', () => {
     // Client 1 is next to node 2, and begins there.
     const redirected = { attemptsPerNode: 1, timeoutUs: 1000, attempts: 9 };
     expect(serve(redirected, {}, [cut]).find('stepped 1', 'request')).toEqual([]);
-    const silent = (workload: Partial<WorkloadSettings>): Played => play({
-      step: (node, event) => (node === 1 && event.type === 'request'
-        ? [{ type: 'reply', request: event.request, answer: { type: 'ok', result: null } }] : []),
-    }, { workload: { ...quiet.workload, clients: 1, ...redirected, ...workload }, faults: [cut] });
+    const silent = (workload: Partial<WorkloadSettings>): Played =>
+      play(
+        {
+          step: (node, event) =>
+            node === 1 && event.type === 'request'
+              ? [{ type: 'reply', request: event.request, answer: { type: 'ok', result: null } }]
+              : [],
+        },
+        { workload: { ...quiet.workload, clients: 1, ...redirected, ...workload }, faults: [cut] },
+      );
     expect(timeOf(silent({}).find('returned 1/1 ')[0])).toBe(2020);
     expect(timeOf(silent({ nearNode: true }).find('returned 1/1 ')[0])).toBeGreaterThan(8500);
   });
 
   test('every other client can stay with a node that does not answer', () => {
-    const played = play({}, { workload: { ...quiet.workload, clients: 2, timeoutUs: 1000, attempts: 6, attemptsPerNode: 3 } });
-    const nodes = (operation: string): string => played.find(`attempted ${operation} `).map((line) => line.slice(-1)).join('');
+    const played = play(
+      {},
+      { workload: { ...quiet.workload, clients: 2, timeoutUs: 1000, attempts: 6, attemptsPerNode: 3 } },
+    );
+    const nodes = (operation: string): string =>
+      played
+        .find(`attempted ${operation} `)
+        .map((line) => line.slice(-1))
+        .join('');
     expect(nodes('1/1')).toBe('212121');
     expect(nodes('2/1')).toBe('111222');
   });

@@ -27,14 +27,16 @@ function serve(answering: Answering, scene: Scene = {}): Played {
   const { workload = {}, script = counting, operator, probes = [], faults = [], calmUs = 0, choices } = scene;
   const operated = operator === undefined ? {} : { operator: () => operator };
   const scripts: Workload = { client: script, probes, ...operated };
-  return play({
-    step: (node, event) => {
-      const effect = event.type === 'request' ? answering(event.request, node, event.command) : null;
-      return effect === null ? [] : [effect];
+  return play(
+    {
+      step: (node, event) => {
+        const effect = event.type === 'request' ? answering(event.request, node, event.command) : null;
+        return effect === null ? [] : [effect];
+      },
     },
-  }, {
-    workload: { ...quiet.workload, clients: 1, ...workload }, faults, phases: { chaosUs: 10_000, calmUs },
-  }, { workload: scripts, ...(choices === undefined ? {} : { choices }) });
+    { workload: { ...quiet.workload, clients: 1, ...workload }, faults, phases: { chaosUs: 10_000, calmUs } },
+    { workload: scripts, ...(choices === undefined ? {} : { choices }) },
+  );
 }
 
 /** Those lines of one operation without their times. */
@@ -46,15 +48,20 @@ describe('a client in a closed loop', () => {
   test('asks, waits for the answer, thinks, and asks again', () => {
     const played = serve(ok);
     expect(played.find('1/1 ')).toEqual([
-      '1000 invoked 1/1 "1.1"', '1000 attempted 1/1 #1 at=2', '1020 returned 1/1 {"type":"ok","result":"r1"}',
+      '1000 invoked 1/1 "1.1"',
+      '1000 attempted 1/1 #1 at=2',
+      '1020 returned 1/1 {"type":"ok","result":"r1"}',
     ]);
     expect(played.find('invoked').map(timeOf)).toEqual([1000, 2020, 3040, 4060, 5080, 6100, 7120, 8140, 9160]);
   });
 
   test('is one of several, each with its own operations, spread over the nodes', () => {
     const played = serve(ok, { workload: { clients: 3 } });
-    expect(played.find('attempted', '/1 ').map((line) => line.split(' ').slice(2).join(' '))).toEqual(
-      ['1/1 #1 at=2', '2/1 #2 at=1', '3/1 #3 at=2']);
+    expect(played.find('attempted', '/1 ').map((line) => line.split(' ').slice(2).join(' '))).toEqual([
+      '1/1 #1 at=2',
+      '2/1 #2 at=1',
+      '3/1 #3 at=2',
+    ]);
   });
 
   test('gives up on an attempt after its timeout and asks the next node', () => {
@@ -65,7 +72,10 @@ describe('a client in a closed loop', () => {
   test('ends as unknown an operation all of whose attempts stayed without answer', () => {
     const played = serve(silent, { workload: { timeoutUs: 1000 } });
     expect(story(played, '1/1')).toEqual([
-      'invoked 1/1 "1.1"', 'attempted 1/1 #1 at=2', 'attempted 1/1 #2 at=1', 'attempted 1/1 #3 at=2',
+      'invoked 1/1 "1.1"',
+      'attempted 1/1 #1 at=2',
+      'attempted 1/1 #2 at=1',
+      'attempted 1/1 #3 at=2',
       'returned 1/1 {"type":"unknown"}',
     ]);
   });
@@ -79,8 +89,8 @@ describe('a client in a closed loop', () => {
   });
 
   test('follows a redirect', () => {
-    const redirecting: Answering = (request, node, command) => (node === 1 ? ok(request, node, command)
-      : { type: 'reply', request, answer: { type: 'redirect', to: 1 } });
+    const redirecting: Answering = (request, node, command) =>
+      node === 1 ? ok(request, node, command) : { type: 'reply', request, answer: { type: 'redirect', to: 1 } };
     const played = serve(redirecting);
     expect(played.find('attempted 1/1')).toEqual(['1000 attempted 1/1 #1 at=2', '1020 attempted 1/1 #2 at=1']);
     expect(played.find('attempted 1/2')).toEqual(['2040 attempted 1/2 #3 at=1']);
@@ -88,21 +98,33 @@ describe('a client in a closed loop', () => {
 
   test('sent nowhere in particular, or to a node that nobody knows, asks the next one', () => {
     const nowhere: Answering = (request) => ({ type: 'reply', request, answer: { type: 'redirect' } });
-    expect(serve(nowhere).find('attempted 1/1').map((line) => line.slice(-1))).toEqual(['2', '1', '2']);
+    expect(
+      serve(nowhere)
+        .find('attempted 1/1')
+        .map((line) => line.slice(-1)),
+    ).toEqual(['2', '1', '2']);
     const stranger: Answering = (request) => ({ type: 'reply', request, answer: { type: 'redirect', to: 77 } });
-    expect(serve(stranger).find('attempted 1/1').map((line) => line.slice(-1))).toEqual(['2', '1', '2']);
+    expect(
+      serve(stranger)
+        .find('attempted 1/1')
+        .map((line) => line.slice(-1)),
+    ).toEqual(['2', '1', '2']);
   });
 
   test('has failed for certain only if no attempt was left in doubt', () => {
     const refusing: Answering = (request) => ({ type: 'reply', request, answer: { type: 'fail', reason: 'no' } });
     expect(story(serve(refusing), '1/1').at(-1)).toContain('"fail"');
     const mixed: Answering = (request) => (request === 1 ? null : refusing(request, 1, null));
-    expect(story(serve(mixed, { workload: { timeoutUs: 1000 } }), '1/1').at(-1)).toBe('returned 1/1 {"type":"unknown"}');
+    expect(story(serve(mixed, { workload: { timeoutUs: 1000 } }), '1/1').at(-1)).toBe(
+      'returned 1/1 {"type":"unknown"}',
+    );
   });
 
   test('hears no answer to an attempt that it has given up', () => {
-    const late: Answering = (request, node) => (request === 1
-      ? { type: 'persist', delta: ['slow'], then: [ok(request, node, null) ?? { type: 'cancelTimer', timer: '' }] } : null);
+    const late: Answering = (request, node) =>
+      request === 1
+        ? { type: 'persist', delta: ['slow'], then: [ok(request, node, null) ?? { type: 'cancelTimer', timer: '' }] }
+        : null;
     const played = serve(late, { workload: { timeoutUs: 500 } });
     expect(played.find('replied', '#1')).toEqual(['2010 replied 2 #1 ok']);
     expect(played.find('returned 1/1')).toEqual(['2500 returned 1/1 {"type":"unknown"}']);
@@ -112,15 +134,28 @@ describe('a client in a closed loop', () => {
     const script = (): ClientScript => ({ operation: (ordinal) => (ordinal % 2 === 0 ? null : ordinal) });
     const played = serve(ok, { script });
     expect(played.find('invoked')).toEqual([
-      '1000 invoked 1/1 1', '3020 invoked 1/3 3', '5040 invoked 1/5 5', '7060 invoked 1/7 7', '9080 invoked 1/9 9',
+      '1000 invoked 1/1 1',
+      '3020 invoked 1/3 3',
+      '5040 invoked 1/5 5',
+      '7060 invoked 1/7 7',
+      '9080 invoked 1/9 9',
     ]);
   });
 
   test('is told once of an operation that is answered twice', () => {
-    const twice = play({
-      step: (_node, event) => (event.type === 'request'
-        ? [1, 2].map((result): PuppetEffect => ({ type: 'reply', request: event.request, answer: { type: 'ok', result } })) : []),
-    }, { workload: { ...quiet.workload, clients: 1 } });
+    const twice = play(
+      {
+        step: (_node, event) =>
+          event.type === 'request'
+            ? [1, 2].map((result): PuppetEffect => ({
+                type: 'reply',
+                request: event.request,
+                answer: { type: 'ok', result },
+              }))
+            : [],
+      },
+      { workload: { ...quiet.workload, clients: 1 } },
+    );
     expect(twice.find('returned 1/1 ')).toEqual(['1020 returned 1/1 {"type":"ok","result":1}']);
   });
 });
@@ -133,7 +168,9 @@ describe('a client in an open loop', () => {
   });
 
   test('has a bounded number of operations under way', () => {
-    const played = serve(silent, { workload: { loop: 'open', timeoutUs: 50_000, pace: { ...quiet.workload.pace, medianUs: 100 } } });
+    const played = serve(silent, {
+      workload: { loop: 'open', timeoutUs: 50_000, pace: { ...quiet.workload.pace, medianUs: 100 } },
+    });
     expect(played.find('invoked')).toHaveLength(64);
   });
 
@@ -180,21 +217,37 @@ describe('a prelude', () => {
   test('is an operation of its own; what it went before follows at once, and knows what it has brought', () => {
     const played = serve(saying([]), { script: withSession });
     expect(played.find(' 1/').slice(0, 9)).toEqual([
-      '1000 invoked 1/1 "open"', '1000 attempted 1/1 #1 at=2', '1020 returned 1/1 {"type":"ok","result":"open"}',
-      '1020 invoked 1/2 "1.1 in session"', '1020 attempted 1/2 #2 at=2', '1040 returned 1/2 {"type":"ok","result":"1.1 in session"}',
-      '2040 invoked 1/3 "1.2 in session"', '2040 attempted 1/3 #3 at=2', '2060 returned 1/3 {"type":"ok","result":"1.2 in session"}',
+      '1000 invoked 1/1 "open"',
+      '1000 attempted 1/1 #1 at=2',
+      '1020 returned 1/1 {"type":"ok","result":"open"}',
+      '1020 invoked 1/2 "1.1 in session"',
+      '1020 attempted 1/2 #2 at=2',
+      '1040 returned 1/2 {"type":"ok","result":"1.1 in session"}',
+      '2040 invoked 1/3 "1.2 in session"',
+      '2040 attempted 1/3 #3 at=2',
+      '2060 returned 1/3 {"type":"ok","result":"1.2 in session"}',
     ]);
   });
 
   test('is asked for whenever an operation is about to start', () => {
-    const played = serve(saying(['silence', 'silence', 'silence']), { workload: { attempts: 1, timeoutUs: 100 }, script: withSession });
+    const played = serve(saying(['silence', 'silence', 'silence']), {
+      workload: { attempts: 1, timeoutUs: 100 },
+      script: withSession,
+    });
     expect(said(played.find('invoked')).slice(0, 5)).toEqual([
-      'invoked 1/1 "open"', 'invoked 1/3 "open"', 'invoked 1/5 "open"', 'invoked 1/7 "open"', 'invoked 1/8 "1.4 in session"',
+      'invoked 1/1 "open"',
+      'invoked 1/3 "open"',
+      'invoked 1/5 "open"',
+      'invoked 1/7 "open"',
+      'invoked 1/8 "1.4 in session"',
     ]);
   });
 
   test('is tried again like any other operation', () => {
-    const played = serve(saying(['silence', 'no', 'unknown']), { script: withSession, workload: { attempts: 4, timeoutUs: 500 } });
+    const played = serve(saying(['silence', 'no', 'unknown']), {
+      script: withSession,
+      workload: { attempts: 4, timeoutUs: 500 },
+    });
     expect(played.find('attempted 1/1 ')).toHaveLength(4);
     expect(played.find('invoked 1/2 ')).toEqual([expect.stringContaining('"1.1 in session"')]);
   });
@@ -202,16 +255,27 @@ describe('a prelude', () => {
   test('that ends otherwise than ok lets the client think, and skips what it went before', () => {
     const played = serve(saying(['no']), { script: withSession, workload: { attempts: 1 } });
     expect(played.find('invoked').slice(0, 3)).toEqual([
-      '1000 invoked 1/1 "open"', '2020 invoked 1/3 "open"', '2040 invoked 1/4 "1.2 in session"',
+      '1000 invoked 1/1 "open"',
+      '2020 invoked 1/3 "open"',
+      '2040 invoked 1/4 "1.2 in session"',
     ]);
   });
 
   test('in an open loop lets no other operation of its client start, and those that come meanwhile are skipped', () => {
-    const played = serve(saying(['silence']), { script: withSession, workload: { loop: 'open', timeoutUs: 3500, clients: 2 } });
+    const played = serve(saying(['silence']), {
+      script: withSession,
+      workload: { loop: 'open', timeoutUs: 3500, clients: 2 },
+    });
     expect(played.find('invoked 1/').slice(0, 4)).toEqual([
-      '1000 invoked 1/1 "open"', '4520 invoked 1/2 "1.1 in session"', '5000 invoked 1/6 "1.5 in session"', '6000 invoked 1/7 "1.6 in session"',
+      '1000 invoked 1/1 "open"',
+      '4520 invoked 1/2 "1.1 in session"',
+      '5000 invoked 1/6 "1.5 in session"',
+      '6000 invoked 1/7 "1.6 in session"',
     ]);
-    expect(played.find('invoked 2/').slice(0, 2)).toEqual(['1000 invoked 2/1 "open"', '1020 invoked 2/2 "2.1 in session"']);
+    expect(played.find('invoked 2/').slice(0, 2)).toEqual([
+      '1000 invoked 2/1 "open"',
+      '1020 invoked 2/2 "2.1 in session"',
+    ]);
   });
 
   test('does not go before an operation that is skipped anyway', () => {
@@ -223,7 +287,9 @@ describe('a prelude', () => {
     const slow = { latency: fixed(600), pace: fixed(9_000) };
     const played = serve(saying([]), { script: withSession, workload: slow, calmUs: 1_000_000, probes: ['look'] });
     expect(said(played.find(' 1/'))).toEqual([
-      'invoked 1/1 "open"', 'attempted 1/1 #1 at=2', 'returned 1/1 {"type":"ok","result":"open"}',
+      'invoked 1/1 "open"',
+      'attempted 1/1 #1 at=2',
+      'returned 1/1 {"type":"ok","result":"open"}',
     ]);
     expect(timeOf(played.find('returned 1/1')[0])).toBe(10_200);
   });
@@ -235,7 +301,9 @@ describe('a prelude', () => {
       return [...table].filter(([id]) => /^client\/1\/(operation|pace)\/[1-4]$/.test(id));
     };
     const found = decisions(withSession);
-    expect(found.map(([id]) => id)).toEqual([1, 2, 3, 4].flatMap((n) => [`client/1/pace/${n}`, `client/1/operation/${n}`]));
+    expect(found.map(([id]) => id)).toEqual(
+      [1, 2, 3, 4].flatMap((n) => [`client/1/pace/${n}`, `client/1/operation/${n}`]),
+    );
     expect(new Map(found).get('client/1/operation/2')).toBe('1.2');
     expect(decisions(counting).map(([id]) => id)).toEqual(found.map(([id]) => id));
   });
@@ -266,21 +334,33 @@ describe('a drawn operation', () => {
   });
 
   test('can be overridden by its name before it is framed', () => {
-    const choices = scriptedChoices({ 'client/1/operation/2': 'mine', 'client/1/operation/3': null }, new CalmChoices([1, 2]));
+    const choices = scriptedChoices(
+      { 'client/1/operation/2': 'mine', 'client/1/operation/3': null },
+      new CalmChoices([1, 2]),
+    );
     const played = serve(saying([]), { script: withSession, choices });
     expect(said(played.find('invoked')).slice(0, 4)).toEqual([
-      'invoked 1/1 "open"', 'invoked 1/2 "1.1 in session"', 'invoked 1/3 "mine in session"', 'invoked 1/5 "1.4 in session"',
+      'invoked 1/1 "open"',
+      'invoked 1/2 "1.1 in session"',
+      'invoked 1/3 "mine in session"',
+      'invoked 1/5 "1.4 in session"',
     ]);
   });
 });
 
 describe('an operation that makes no sense to repeat', () => {
-  const script = (client: number): ClientScript => ({ ...counting(client), retries: (_command, reason) => reason !== 'expired' });
+  const script = (client: number): ClientScript => ({
+    ...counting(client),
+    retries: (_command, reason) => reason !== 'expired',
+  });
 
   test('ends with the answer that says so, its reason kept', () => {
     const played = serve(saying(['no', 'expired']), { script });
     expect(said(played.find('1/1 '))).toEqual([
-      'invoked 1/1 "1.1"', 'attempted 1/1 #1 at=2', 'attempted 1/1 #2 at=1', 'returned 1/1 {"type":"fail","reason":"expired"}',
+      'invoked 1/1 "1.1"',
+      'attempted 1/1 #1 at=2',
+      'attempted 1/1 #2 at=1',
+      'returned 1/1 {"type":"fail","reason":"expired"}',
     ]);
   });
 
@@ -293,11 +373,17 @@ describe('an operation that makes no sense to repeat', () => {
 });
 
 describe('whether what may have been done is repeated', () => {
-  test.each([[true, false], [false, true]])('is for the script to say, whatever the Plan says (%s)', (retryUnknown, repeats) => {
+  test.each([
+    [true, false],
+    [false, true],
+  ])('is for the script to say, whatever the Plan says (%s)', (retryUnknown, repeats) => {
     for (const doubt of ['unknown', 'silence']) {
       const played = serve(saying([doubt]), {
         workload: { retryUnknown, timeoutUs: 500 },
-        script: (client) => ({ ...counting(client), retriesUnknown: (command) => (command === '1.1' ? repeats : !repeats) }),
+        script: (client) => ({
+          ...counting(client),
+          retriesUnknown: (command) => (command === '1.1' ? repeats : !repeats),
+        }),
       });
       expect(said(played.find('returned 1/1 '))).toEqual([
         repeats ? 'returned 1/1 {"type":"ok","result":"1.1"}' : 'returned 1/1 {"type":"unknown"}',
@@ -311,10 +397,13 @@ describe('what a script orders when an operation has returned', () => {
     const heard: string[] = [];
     const played = serve(saying(['no']), {
       workload: { attempts: 1 },
-      script: (client) => ({ ...counting(client), returned(command, answer) {
-        heard.push(`${JSON.stringify(command)} ${answer.type}`);
-        return command === '1.2' ? [{ type: 'retire', node: 1 }] : [];
-      } }),
+      script: (client) => ({
+        ...counting(client),
+        returned(command, answer) {
+          heard.push(`${JSON.stringify(command)} ${answer.type}`);
+          return command === '1.2' ? [{ type: 'retire', node: 1 }] : [];
+        },
+      }),
     });
     expect(heard.slice(0, 2)).toEqual(['"1.1" fail', '"1.2" ok']);
     const [returned] = played.find('returned 1/2 ');
@@ -330,7 +419,9 @@ describe('an operator', () => {
   test('is the client after the last, in a closed loop with a pace of its own', () => {
     const played = serve(saying([]), { workload: { ...workload, loop: 'open' }, operator });
     expect(played.find('invoked 2/')).toEqual([
-      '2500 invoked 2/1 "change 1"', '5020 invoked 2/2 "change 2"', '7540 invoked 2/3 "change 3"',
+      '2500 invoked 2/1 "change 1"',
+      '5020 invoked 2/2 "change 2"',
+      '7540 invoked 2/3 "change 3"',
     ]);
     expect(played.find('invoked 1/')).toHaveLength(10);
   });
@@ -340,7 +431,10 @@ describe('an operator', () => {
   });
 
   test('tries until the answer is definite, however often it must ask', () => {
-    const answers = [...Array.from({ length: 9 }, (_, i) => ['silence', 'no', 'unknown', 'redirect'][i % 4] ?? ''), 'expired'];
+    const answers = [
+      ...Array.from({ length: 9 }, (_, i) => ['silence', 'no', 'unknown', 'redirect'][i % 4] ?? ''),
+      'expired',
+    ];
     const wary: ClientScript = { ...operator, retries: (_command, reason) => reason !== 'expired' };
     const settings = { ...workload, clients: 0, attempts: 1, timeoutUs: 200, retryUnknown: false };
     const played = serve(saying(answers), { workload: settings, operator: wary });
@@ -353,7 +447,10 @@ describe('an operator', () => {
     let asked = 0;
     const impatient: ClientScript = { ...operator, retriesUnknown: () => ++asked % 3 !== 0 };
     const settings = { ...workload, clients: 0, timeoutUs: 200 };
-    const played = serve(saying(Array.from({ length: 3 }, () => 'silence')), { workload: settings, operator: impatient });
+    const played = serve(saying(Array.from({ length: 3 }, () => 'silence')), {
+      workload: settings,
+      operator: impatient,
+    });
     expect(played.find('attempted 1/1 ')).toHaveLength(3);
     expect(said(played.find('returned 1/1 '))).toEqual(['returned 1/1 {"type":"unknown"}']);
     expect(said(played.find('returned 1/2 '))).toEqual(['returned 1/2 {"type":"ok","result":"change 2"}']);
@@ -367,8 +464,8 @@ describe('an operator', () => {
 
   test('starts nothing new after the heal, and ends what it has begun before the run may end', () => {
     const stubborn = saying(Array.from({ length: 40 }, () => 'silence'));
-    const answering: Answering = (request, node, command) => (command === 'look' ? ok(request, node, command)
-      : stubborn(request, node, command));
+    const answering: Answering = (request, node, command) =>
+      command === 'look' ? ok(request, node, command) : stubborn(request, node, command);
     const settings = { ...workload, clients: 0, timeoutUs: 3000 };
     const scene = { workload: settings, operator, calmUs: 1_000_000, probes: ['look'] };
     const played = serve(answering, scene);
@@ -387,7 +484,10 @@ describe('an operator', () => {
   test('has done what it orders after the heal, too', () => {
     const settings = { ...workload, clients: 0, pace: fixed(1), timeoutUs: 9000 };
     const played = serve(saying(['silence', 'silence']), {
-      workload: settings, operator: { ...operator, returned: () => [{ type: 'retire', node: 2 }] }, calmUs: 1_000_000, probes: [],
+      workload: settings,
+      operator: { ...operator, returned: () => [{ type: 'retire', node: 2 }] },
+      calmUs: 1_000_000,
+      probes: [],
     });
     expect(played.find('retired').map(timeOf)).toEqual([20_520]);
     expect(played.find('ended true')).toHaveLength(1);
@@ -438,7 +538,10 @@ describe('after the heal', () => {
 });
 
 test('nobody waits for the answer to an operator', () => {
-  const played = serve(ok, { workload: { clients: 0 }, faults: [{ at: 500, type: 'request', node: 2, command: 'grow' }] });
+  const played = serve(ok, {
+    workload: { clients: 0 },
+    faults: [{ at: 500, type: 'request', node: 2, command: 'grow' }],
+  });
   expect(played.find('stepped 2 request')).toHaveLength(1);
   expect(played.find('replied')).toEqual(['500 replied 2 #1 ok']);
   expect(played.find('returned')).toEqual([]);
@@ -460,39 +563,62 @@ describe('a client that a script plays', () => {
   test('asks once for each operation, which ends with the answer as it is given', () => {
     const played = serve(ok, { workload: { clients: 0 }, faults: [asks(1000, 1), asks(2000, 2)] });
     expect(played.find(' 7/')).toEqual([
-      '1000 invoked 7/1 "play"', '1000 attempted 7/1 #1 at=1', '1000 returned 7/1 {"type":"ok","result":"r1"}',
-      '2000 invoked 7/2 "play"', '2000 attempted 7/2 #2 at=2', '2000 returned 7/2 {"type":"ok","result":"r2"}',
+      '1000 invoked 7/1 "play"',
+      '1000 attempted 7/1 #1 at=1',
+      '1000 returned 7/1 {"type":"ok","result":"r1"}',
+      '2000 invoked 7/2 "play"',
+      '2000 attempted 7/2 #2 at=2',
+      '2000 returned 7/2 {"type":"ok","result":"r2"}',
     ]);
   });
 
   test('has failed for certain if it was only sent elsewhere, and waits for ever without an answer', () => {
-    const first: Answering = (request) => (request === 1
-      ? { type: 'reply', request, answer: { type: 'redirect', to: 2 } } : null);
+    const first: Answering = (request) =>
+      request === 1 ? { type: 'reply', request, answer: { type: 'redirect', to: 2 } } : null;
     const played = serve(first, { workload: { clients: 0 }, faults: [asks(1000, 1), asks(2000, 1)] });
     expect(played.find('returned')).toEqual(['1000 returned 7/1 {"type":"fail","reason":"this node does not lead"}']);
     expect(played.find('attempted')).toHaveLength(2);
   });
 
-  const tries = (at: number, node: number, operation: number): Fault =>
-    ({ at, type: 'request', node, command: 'play', client: 7, operation });
+  const tries = (at: number, node: number, operation: number): Fault => ({
+    at,
+    type: 'request',
+    node,
+    command: 'play',
+    client: 7,
+    operation,
+  });
 
   test('attempts an operation again under its number: an attempt that nobody has answered is given up', () => {
     const third: Answering = (request) => (request < 3 ? null : ok(request, 1, ''));
-    const played = serve(third, { workload: { clients: 0 }, faults: [tries(1000, 1, 4), tries(2000, 2, 4), tries(3000, 1, 4)] });
+    const played = serve(third, {
+      workload: { clients: 0 },
+      faults: [tries(1000, 1, 4), tries(2000, 2, 4), tries(3000, 1, 4)],
+    });
     expect(played.find(' 7/')).toEqual([
-      '1000 invoked 7/4 "play"', '1000 attempted 7/4 #1 at=1', '2000 attempted 7/4 #2 at=2',
-      '3000 attempted 7/4 #3 at=1', '3000 returned 7/4 {"type":"ok","result":"r3"}',
+      '1000 invoked 7/4 "play"',
+      '1000 attempted 7/4 #1 at=1',
+      '2000 attempted 7/4 #2 at=2',
+      '3000 attempted 7/4 #3 at=1',
+      '3000 returned 7/4 {"type":"ok","result":"r3"}',
     ]);
   });
 
   test('goes on with it where an attempt has failed, and numbers what comes after it behind it', () => {
-    const first: Answering = (request) => (request === 1
-      ? { type: 'reply', request, answer: { type: 'redirect', to: 2 } } : ok(request, 1, ''));
-    const played = serve(first, { workload: { clients: 0 }, faults: [tries(1000, 1, 4), tries(2000, 2, 4), asks(3000, 1)] });
+    const first: Answering = (request) =>
+      request === 1 ? { type: 'reply', request, answer: { type: 'redirect', to: 2 } } : ok(request, 1, '');
+    const played = serve(first, {
+      workload: { clients: 0 },
+      faults: [tries(1000, 1, 4), tries(2000, 2, 4), asks(3000, 1)],
+    });
     expect(played.find(' 7/')).toEqual([
-      '1000 invoked 7/4 "play"', '1000 attempted 7/4 #1 at=1', '2000 attempted 7/4 #2 at=2',
+      '1000 invoked 7/4 "play"',
+      '1000 attempted 7/4 #1 at=1',
+      '2000 attempted 7/4 #2 at=2',
       '2000 returned 7/4 {"type":"ok","result":"r2"}',
-      '3000 invoked 7/5 "play"', '3000 attempted 7/5 #3 at=1', '3000 returned 7/5 {"type":"ok","result":"r3"}',
+      '3000 invoked 7/5 "play"',
+      '3000 attempted 7/5 #3 at=1',
+      '3000 returned 7/5 {"type":"ok","result":"r3"}',
     ]);
   });
 });

@@ -16,22 +16,24 @@ describe('a clock', () => {
   });
 
   test('shows integers and never goes back, however its rate changes', () => {
-    fc.assert(fc.property(ppm, fc.array(change, { maxLength: 20 }), (first, changes) => {
-      const clock = new NodeClock(first);
-      let trueUs = 0;
-      let shownUs = clock.monotonic(0);
-      for (const { afterUs, ppm: rate } of changes) {
-        for (const us of [0, Math.floor(afterUs / 3), Math.floor(afterUs / 2), afterUs]) {
-          const nowUs = clock.monotonic(trueUs + us);
-          expect(nowUs).toBeGreaterThanOrEqual(shownUs);
-          expect(Number.isSafeInteger(nowUs)).toBe(true);
-          shownUs = nowUs;
+    fc.assert(
+      fc.property(ppm, fc.array(change, { maxLength: 20 }), (first, changes) => {
+        const clock = new NodeClock(first);
+        let trueUs = 0;
+        let shownUs = clock.monotonic(0);
+        for (const { afterUs, ppm: rate } of changes) {
+          for (const us of [0, Math.floor(afterUs / 3), Math.floor(afterUs / 2), afterUs]) {
+            const nowUs = clock.monotonic(trueUs + us);
+            expect(nowUs).toBeGreaterThanOrEqual(shownUs);
+            expect(Number.isSafeInteger(nowUs)).toBe(true);
+            shownUs = nowUs;
+          }
+          trueUs += afterUs;
+          clock.setDrift(rate, trueUs);
+          expect(clock.monotonic(trueUs)).toBe(shownUs);
         }
-        trueUs += afterUs;
-        clock.setDrift(rate, trueUs);
-        expect(clock.monotonic(trueUs)).toBe(shownUs);
-      }
-    }));
+      }),
+    );
   });
 
   test('a change of rate counts from then on', () => {
@@ -52,10 +54,12 @@ describe('a clock', () => {
   });
 
   test.prop([ppm, fc.nat(1_000_000_000), fc.nat(1_000_000_000)])(
-    'no span ends early by the clock that counts it, nor more than two microseconds late', (rate, startUs, spanUs) => {
+    'no span ends early by the clock that counts it, nor more than two microseconds late',
+    (rate, startUs, spanUs) => {
       const clock = new NodeClock(rate);
       const countedUs = clock.monotonic(startUs + clock.trueSpan(spanUs)) - clock.monotonic(startUs);
       expect(countedUs).toBeGreaterThanOrEqual(spanUs);
       expect(countedUs).toBeLessThanOrEqual(spanUs + 2);
-    });
+    },
+  );
 });

@@ -12,7 +12,11 @@ import { raftSystem } from '../../src/systems/raft/system.ts';
 
 const drawn = drawCase(raftSystem, at(raftSystem.profiles, 0), 3, 'end', {});
 
-function play(testCase: Case): { readonly events: number; readonly table: { readonly [id: string]: unknown }; readonly decided: number } {
+function play(testCase: Case): {
+  readonly events: number;
+  readonly table: { readonly [id: string]: unknown };
+  readonly decided: number;
+} {
   const { plan, choices } = testCase;
   const deviations = deviationsOf(makeChoices(plan, choices), new CalmChoices(plan.nodes));
   const running = prepare(testCase, raftSystem, deviations.choices, []);
@@ -24,7 +28,10 @@ function play(testCase: Case): { readonly events: number; readonly table: { read
 test('what deviates, on top of the usual course, is the same run', () => {
   const { table, events } = play(drawn);
   expect(Object.keys(table).length).toBeGreaterThan(1000);
-  const again = run({ ...drawn, choices: { fallback: 'calm', overrides: table as Case['choices']['overrides'] } }, raftSystem);
+  const again = run(
+    { ...drawn, choices: { fallback: 'calm', overrides: table as Case['choices']['overrides'] } },
+    raftSystem,
+  );
   const before = run(drawn, raftSystem);
   expect(again.events).toBe(events);
   expect(again.virtualUs).toBe(before.virtualUs);

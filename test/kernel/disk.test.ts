@@ -32,12 +32,19 @@ interface Luck {
 
 /** Decisions that are not given are idle, and damage strikes the oldest record. */
 function luck({ syncTime: time, survivors, torn, missing, damaged = () => 0 }: Partial<Luck> = {}): Chooser {
-  const given = new Map<unknown, ((ordinal: number, input: never) => unknown) | undefined>(
-    [[syncTime, time], [survivingRecords, survivors], [tornRecord, torn], [missingRecord, missing], [damagedRecord, damaged]]);
+  const given = new Map<unknown, ((ordinal: number, input: never) => unknown) | undefined>([
+    [syncTime, time],
+    [survivingRecords, survivors],
+    [tornRecord, torn],
+    [missingRecord, missing],
+    [damagedRecord, damaged],
+  ]);
   return {
     decide(decision, ordinal, input) {
       const decide = given.get(decision);
-      return decide === undefined ? decision.idle(input, { nodes: [1], isStill: false }) : decide(ordinal, input as never) as never;
+      return decide === undefined
+        ? decision.idle(input, { nodes: [1], isStill: false })
+        : (decide(ordinal, input as never) as never);
     },
   };
 }
@@ -174,10 +181,21 @@ describe('a disk', () => {
 
   test('consumes two draws a crash, whatever was at stake', () => {
     const asked: string[] = [];
-    const disk = new Disk(1, [], { ...settings, tornPpm: 0 }, luck({
-      survivors: (ordinal, unsynced) => { asked.push(`survivors ${ordinal} ${unsynced}`); return 0; },
-      torn: (ordinal, ppm) => { asked.push(`torn ${ordinal} ${ppm}`); return true; },
-    }));
+    const disk = new Disk(
+      1,
+      [],
+      { ...settings, tornPpm: 0 },
+      luck({
+        survivors: (ordinal, unsynced) => {
+          asked.push(`survivors ${ordinal} ${unsynced}`);
+          return 0;
+        },
+        torn: (ordinal, ppm) => {
+          asked.push(`torn ${ordinal} ${ppm}`);
+          return true;
+        },
+      }),
+    );
     disk.crash();
     disk.persist(write('a'), 0, 1);
     disk.crash();
@@ -252,15 +270,29 @@ describe('damage', () => {
 
   test('draws in any case, among those that can be changed and are whole', () => {
     const asked: unknown[] = [];
-    const disk = new Disk(1, [], settings, luck({ damaged: (ordinal, records) => { asked.push([ordinal, records]); return 9; } }),
-      { supersedes });
+    const disk = new Disk(
+      1,
+      [],
+      settings,
+      luck({
+        damaged: (ordinal, records) => {
+          asked.push([ordinal, records]);
+          return 9;
+        },
+      }),
+      { supersedes },
+    );
     expect(disk.rot()).toBe(0);
     synced(disk, 0, 'a', 'b', '!c', 'd', 'e');
     // The first two are superseded; no choice is beyond the last.
     expect(disk.rot()).toBe(3);
     expect(disk.damage((record, ordinal) => (record === 'd' ? `${record}${ordinal}` : null))).toBe(2);
     expect(disk.contents()).toEqual(['!c', 'd3', ROTTEN]);
-    expect(asked).toEqual([[1, 0], [2, 3], [3, 1]]);
+    expect(asked).toEqual([
+      [1, 0],
+      [2, 3],
+      [3, 1],
+    ]);
   });
 
   test('of a record that is superseded later does no harm', () => {
@@ -290,11 +322,16 @@ const operation = fc.oneof(
 
 describe('whatever is written and whenever it crashes', () => {
   test.prop([fc.array(operation, { maxLength: 60 })])(
-    'what is released is durable, comes in the order of the writes, each once; a crash loses only what was not', (operations) => {
+    'what is released is durable, comes in the order of the writes, each once; a crash loses only what was not',
+    (operations) => {
       let survivors = 0;
       let tear = false;
-      const disk = new Disk(1, [], settings, luck({ survivors: () => survivors, torn: () => tear,
-        syncTime: (ordinal) => 1 + ordinal % 7 }));
+      const disk = new Disk(
+        1,
+        [],
+        settings,
+        luck({ survivors: () => survivors, torn: () => tear, syncTime: (ordinal) => 1 + (ordinal % 7) }),
+      );
       let nowUs = 0;
       let dueUs: number[] = [];
       /** What the journal holds, and up to where the disk has said that it is durable. */
@@ -347,7 +384,8 @@ describe('whatever is written and whenever it crashes', () => {
       expect(asked).toEqual([]);
       expect(disk.durableLength).toBe(model.length);
       expect(disk.contents()).toEqual(model);
-    });
+    },
+  );
 });
 
 describe('a record that supersedes those before it', () => {
@@ -417,7 +455,8 @@ describe('a record that supersedes those before it', () => {
   };
 
   test.prop([fc.array(fc.record({ operation, marks: fc.nat(7) }), { maxLength: 80, size: 'max' })])(
-    'changes nothing that a node can tell: its journal folds to the same as that of a disk that never drops', (steps) => {
+    'changes nothing that a node can tell: its journal folds to the same as that of a disk that never drops',
+    (steps) => {
       let survivors = 0;
       const chances = { survivors: () => survivors, torn: () => survivors % 2 === 0, syncTime: () => 5 };
       const naive = new Disk(1, ['r0', '!r1', 'r2'], settings, luck(chances));
@@ -438,7 +477,10 @@ describe('a record that supersedes those before it', () => {
         const durable = contents.slice(0, contents.length - (disk.length - disk.durableLength));
         if (isUp) expect(durable.findLastIndex(supersedes)).toBeLessThanOrEqual(0);
       };
-      for (const { operation: { type, n }, marks } of steps) {
+      for (const {
+        operation: { type, n },
+        marks,
+      } of steps) {
         if (type === 'write') {
           const delta = Array.from({ length: n }, (_, i) => `${(marks >> i) % 2 === 1 ? '!' : ''}r${count++}`);
           const outcome = disk.persist(write(...delta), nowUs, 0);
@@ -470,50 +512,84 @@ describe('a record that supersedes those before it', () => {
         }
         compare();
       }
-    });
+    },
+  );
 });
 
 describe('in the world', () => {
   test('a node that restarts is given only what a checkpoint has left, and its journal is counted anew', () => {
-    const { find } = play({
-      supersedes,
-      boot: (id, { recovered }) => (id !== 1 ? [] : [
-        { type: 'persist', delta: recovered.length === 0 ? ['a', 'b', '!c', 'd'] : ['e'],
-          then: [{ type: 'send', to: 2, message: { type: 'written' } }] },
-      ]),
-    }, { faults: [{ at: 2000, type: 'crash', node: 1, downUs: 500 }, { at: 4000, type: 'crash', node: 1, downUs: 500 }] });
+    const { find } = play(
+      {
+        supersedes,
+        boot: (id, { recovered }) =>
+          id !== 1
+            ? []
+            : [
+                {
+                  type: 'persist',
+                  delta: recovered.length === 0 ? ['a', 'b', '!c', 'd'] : ['e'],
+                  then: [{ type: 'send', to: 2, message: { type: 'written' } }],
+                },
+              ],
+      },
+      {
+        faults: [
+          { at: 2000, type: 'crash', node: 1, downUs: 500 },
+          { at: 4000, type: 'crash', node: 1, downUs: 500 },
+        ],
+      },
+    );
     expect(find('booted 1')).toEqual(['0 booted 1 []', '2500 booted 1 ["!c","d"]', '4500 booted 1 ["!c","d","e"]']);
     expect(find('persisted').map((line) => line.split(' ').at(-1))).toEqual(['4', '3', '4']);
     expect(find('durable')).toEqual(['1000 durable 1 4', '3500 durable 1 3', '5500 durable 1 4']);
-    expect(find('sent')).toEqual(['1000 sent 1>2 written made=4', '3500 sent 1>2 written made=3', '5500 sent 1>2 written made=4']);
+    expect(find('sent')).toEqual([
+      '1000 sent 1>2 written made=4',
+      '3500 sent 1>2 written made=3',
+      '5500 sent 1>2 written made=4',
+    ]);
   });
 
   test('a node that crashes before its checkpoint is durable comes up on all that was before it', () => {
-    const { find } = play({
-      supersedes,
-      boot: (id, { recovered }) => (id === 1 && recovered.length === 0 ? [write('a'), write('!b')] : []),
-    }, { faults: [{ at: 1500, type: 'crash', node: 1, downUs: 500 }, { at: 3000, type: 'crash', node: 1, downUs: 500 }] });
+    const { find } = play(
+      {
+        supersedes,
+        boot: (id, { recovered }) => (id === 1 && recovered.length === 0 ? [write('a'), write('!b')] : []),
+      },
+      {
+        faults: [
+          { at: 1500, type: 'crash', node: 1, downUs: 500 },
+          { at: 3000, type: 'crash', node: 1, downUs: 500 },
+        ],
+      },
+    );
     expect(find('booted 1')).toEqual(['0 booted 1 []', '2000 booted 1 ["a","!b"]', '3500 booted 1 ["!b"]']);
   });
 
   test('what hangs on a write happens once the write is durable, in the order of the writes', () => {
     const { lines } = play({
-      boot: (id) => (id === 1 ? [write('a'), write('b'), write(), { type: 'send', to: 2, message: { type: 'now' } }] : []),
+      boot: (id) =>
+        id === 1 ? [write('a'), write('b'), write(), { type: 'send', to: 2, message: { type: 'now' } }] : [],
     });
     expect(lines.filter((line) => /durable|resumed|sent/.test(line))).toEqual([
       '0 sent 1>2 now made=2',
-      '1000 durable 1 1', '1000 stepped 1 resumed "a" clock=1000 wall=1000',
-      '2000 durable 1 2', '2000 stepped 1 resumed "b" clock=2000 wall=2000', '2000 stepped 1 resumed "" clock=2000 wall=2000',
+      '1000 durable 1 1',
+      '1000 stepped 1 resumed "a" clock=1000 wall=1000',
+      '2000 durable 1 2',
+      '2000 stepped 1 resumed "b" clock=2000 wall=2000',
+      '2000 stepped 1 resumed "" clock=2000 wall=2000',
     ]);
   });
 
   test('a barrier that a released effect asks for waits its turn', () => {
     const barrier: Write = { type: 'persist', delta: [], then: [{ type: 'resume', signal: 'barrier' }] };
     const { find } = play({
-      boot: (id) => (id === 1 ? [
-        { type: 'persist', delta: ['a'], then: [barrier] },
-        { type: 'persist', delta: [], then: [{ type: 'resume', signal: 'second' }] },
-      ] : []),
+      boot: (id) =>
+        id === 1
+          ? [
+              { type: 'persist', delta: ['a'], then: [barrier] },
+              { type: 'persist', delta: [], then: [{ type: 'resume', signal: 'second' }] },
+            ]
+          : [],
     });
     // The second write is durable as long as the first is; it was asked for before the barrier.
     expect(find('resumed').map((line) => line.split(' ')[4])).toEqual(['"second"', '"barrier"']);
@@ -526,9 +602,10 @@ describe('in the world', () => {
   });
 
   test('a node that was down comes up on what its disk kept', () => {
-    const { find } = play({ boot: (id, { recovered }) => (id === 1 && recovered.length === 0 ? [write('a')] : []) }, {
-      faults: [{ at: 2000, type: 'crash', node: 1, downUs: 500 }],
-    });
+    const { find } = play(
+      { boot: (id, { recovered }) => (id === 1 && recovered.length === 0 ? [write('a')] : []) },
+      { faults: [{ at: 2000, type: 'crash', node: 1, downUs: 500 }] },
+    );
     expect(find('booted 1')).toEqual(['0 booted 1 []', '2500 booted 1 ["a"]']);
     expect(timeOf(find('crashed')[0])).toBe(2000);
   });

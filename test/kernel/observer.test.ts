@@ -13,17 +13,31 @@ describe('an event', () => {
   test('is told of as it begins, each once, in order, before all that it does', () => {
     const begun: Moment[] = [];
     const kinds = new Set<Occurrence>();
-    const outcome = run(testCase, registerSystem, [(moment) => ({
-      began: (occurrence) => {
-        kinds.add(occurrence);
-        begun.push({ event: moment.event, nowUs: moment.nowUs, cause: moment.cause });
-      },
-      stepped: () => { expect(begun.at(-1)).toMatchObject({ event: moment.event, nowUs: moment.nowUs }); },
-    })]);
+    const outcome = run(testCase, registerSystem, [
+      (moment) => ({
+        began: (occurrence) => {
+          kinds.add(occurrence);
+          begun.push({ event: moment.event, nowUs: moment.nowUs, cause: moment.cause });
+        },
+        stepped: () => {
+          expect(begun.at(-1)).toMatchObject({ event: moment.event, nowUs: moment.nowUs });
+        },
+      }),
+    ]);
     expect(begun.map(({ event }) => event)).toEqual(Array.from({ length: outcome.events }, (_, i) => i + 1));
     expect(begun.every(({ cause, event }) => cause < event)).toBe(true);
     expect([...kinds].sort()).toEqual([
-      'answer', 'boot', 'client', 'fault', 'faultEnd', 'heal', 'message', 'request', 'resume', 'sync', 'timer',
+      'answer',
+      'boot',
+      'client',
+      'fault',
+      'faultEnd',
+      'heal',
+      'message',
+      'request',
+      'resume',
+      'sync',
+      'timer',
     ]);
   });
 });
@@ -32,13 +46,17 @@ describe('a message that does not arrive', () => {
   test('is told of with the event that sent it, whether it is lost at once or later', () => {
     const sent = new Set<string>();
     const lost: { readonly reason: LossReason; readonly atOnce: boolean }[] = [];
-    run(testCase, registerSystem, [(moment) => ({
-      sent: (from, to, { type }) => { sent.add(`${from}>${to} ${type} ${moment.event}`); },
-      undelivered: (from, to, { type }, reason, sentAt) => {
-        expect(sent).toContain(`${from}>${to} ${type} ${sentAt}`);
-        lost.push({ reason, atOnce: sentAt === moment.event });
-      },
-    })]);
+    run(testCase, registerSystem, [
+      (moment) => ({
+        sent: (from, to, { type }) => {
+          sent.add(`${from}>${to} ${type} ${moment.event}`);
+        },
+        undelivered: (from, to, { type }, reason, sentAt) => {
+          expect(sent).toContain(`${from}>${to} ${type} ${sentAt}`);
+          lost.push({ reason, atOnce: sentAt === moment.event });
+        },
+      }),
+    ]);
     expect(lost.filter(({ reason }) => reason === 'lost').every(({ atOnce }) => atOnce)).toBe(true);
     expect(lost.filter(({ reason }) => reason === 'down').some(({ atOnce }) => !atOnce)).toBe(true);
   });

@@ -5,16 +5,22 @@ const nodes = [1, 2, 3];
 
 /** The nodes that a client asks if each attempt ends like this. */
 function asked(rotation: Rotation, ...ends: readonly ((rotation: Rotation) => unknown)[]): readonly number[] {
-  return [rotation.node, ...ends.map((end) => {
-    end(rotation);
-    return rotation.node;
-  })];
+  return [
+    rotation.node,
+    ...ends.map((end) => {
+      end(rotation);
+      return rotation.node;
+    }),
+  ];
 }
 
 const next = (rotation: Rotation): void => rotation.next();
 const wait = (rotation: Rotation): void => rotation.wait();
 const stay = (rotation: Rotation): void => rotation.stay();
-const to = (node?: number) => (rotation: Rotation): boolean => rotation.redirect(node);
+const to =
+  (node?: number) =>
+  (rotation: Rotation): boolean =>
+    rotation.redirect(node);
 
 describe('a client asks', () => {
   test('the nodes in turn until one can help, and then that one again', () => {

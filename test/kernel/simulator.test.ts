@@ -11,11 +11,11 @@ import { chronicler, play, puppet, quiet, setUp, type Strings, timeOf } from '..
 import { chronicle, registerCase, registerPlan, registerSeed } from '../support/register.ts';
 
 /** A register that is watched and not yet driven. */
-function staged(testCase: Case = registerCase()):
-{ readonly simulator: Simulator; readonly lines: readonly string[] } {
+function staged(testCase: Case = registerCase()): { readonly simulator: Simulator; readonly lines: readonly string[] } {
   const lines: string[] = [];
-  const { simulator } = prepare(testCase, registerSystem, makeChoices(testCase.plan, testCase.choices),
-    [(moment) => chronicler(moment, lines)]);
+  const { simulator } = prepare(testCase, registerSystem, makeChoices(testCase.plan, testCase.choices), [
+    (moment) => chronicler(moment, lines),
+  ]);
   return { simulator, lines };
 }
 
@@ -60,21 +60,31 @@ describe('a machine', () => {
 
   test('refuses to go on, or to be told the wrong thing, while a turn is open', () => {
     const { simulator } = staged();
-    expect(() => { simulator.supply([]); }).toThrow('no step is awaited');
+    expect(() => {
+      simulator.supply([]);
+    }).toThrow('no step is awaited');
     const turn = simulator.next();
     assert(turn?.type === 'boot', 'a boot');
     expect(() => simulator.next()).toThrow('the last turn has not been answered');
-    expect(() => { simulator.supply([]); }).toThrow('no step is awaited');
+    expect(() => {
+      simulator.supply([]);
+    }).toThrow('no step is awaited');
     simulator.supplyBoot(protocol.boot(turn.context));
-    expect(() => { simulator.supplyBoot(protocol.boot(turn.context)); }).toThrow('no boot is awaited');
+    expect(() => {
+      simulator.supplyBoot(protocol.boot(turn.context));
+    }).toThrow('no boot is awaited');
   });
 
   test('lets a script act where it stands, and nowhere else', () => {
     const { simulator, lines } = staged(registerCase(calmless));
     drive(simulator, protocol, 10_000, () => false);
     simulator.act({ type: 'crash', node: 1 }, 10_000);
-    expect(() => { simulator.act({ type: 'crash', node: 2 }, 9_000); }).toThrow('an action between events');
-    expect(() => { simulator.act({ type: 'crash', node: 2 }, 40_000); }).toThrow('an action between events');
+    expect(() => {
+      simulator.act({ type: 'crash', node: 2 }, 9_000);
+    }).toThrow('an action between events');
+    expect(() => {
+      simulator.act({ type: 'crash', node: 2 }, 40_000);
+    }).toThrow('an action between events');
     drive(simulator, protocol, Infinity, () => false);
     const crash = { at: 10_000, type: 'crash', node: 1 } as const;
     expect(lines).toEqual(chronicle(registerCase({ ...calmless, faults: [crash] })).lines);
@@ -100,19 +110,37 @@ describe('time', () => {
 
   test('a timer has one deadline: setting it again moves it, cancelling takes it away', () => {
     const { find } = play({
-      boot: (id) => (id === 1 ? [bell('a', 50), bell('a', 200), bell('b', 60), { type: 'cancelTimer', timer: 'b' }, bell('c', 90), bell('c', 30)] : []),
+      boot: (id) =>
+        id === 1
+          ? [
+              bell('a', 50),
+              bell('a', 200),
+              bell('b', 60),
+              { type: 'cancelTimer', timer: 'b' },
+              bell('c', 90),
+              bell('c', 30),
+            ]
+          : [],
     });
-    expect(find('timer')).toEqual(['30 stepped 1 timer c clock=30 wall=30', '200 stepped 1 timer a clock=200 wall=200']);
+    expect(find('timer')).toEqual([
+      '30 stepped 1 timer c clock=30 wall=30',
+      '200 stepped 1 timer a clock=200 wall=200',
+    ]);
   });
 
   test('a cancelled timer and a stale one are no events', () => {
     const idle = play({}).simulator.moment.event;
-    const played = play({ boot: () => [bell('a', 50), { type: 'cancelTimer', timer: 'a' }, bell('b', 10_000), bell('b', 20)] });
+    const played = play({
+      boot: () => [bell('a', 50), { type: 'cancelTimer', timer: 'a' }, bell('b', 10_000), bell('b', 20)],
+    });
     expect(played.simulator.moment.event).toBe(idle + 2);
   });
 
   test('a timer fired by a fault is disarmed', () => {
-    const { find } = play({ boot: () => [bell('a', 5000)] }, { nodes: [1], faults: [{ at: 100, type: 'fireTimer', node: 1, timer: 'a' }] });
+    const { find } = play(
+      { boot: () => [bell('a', 5000)] },
+      { nodes: [1], faults: [{ at: 100, type: 'fireTimer', node: 1, timer: 'a' }] },
+    );
     expect(find('timer').map(timeOf)).toEqual([100]);
   });
 });
@@ -128,21 +156,48 @@ describe('an observer', () => {
   test('is told what caused what', () => {
     const causes: (readonly [string, number])[] = [];
     const send = { type: 'send', to: 2, message: { type: 'hello' } } as const;
-    play({ boot: (id) => (id === 1 ? [{ type: 'persist', delta: ['x'], then: [send] }] : []) }, {}, {
-      observers: (moment) => [{
-        booted: (node) => { causes.push([`boot ${node} is ${moment.event}, by`, moment.cause]); },
-        sent: () => { causes.push([`sync is ${moment.event}, by`, moment.cause]); },
-        stepped: () => { causes.push([`arrival is ${moment.event}, by`, moment.cause]); },
-      }],
-    });
-    expect(causes).toEqual([['boot 1 is 1, by', 0], ['boot 2 is 2, by', 0], ['sync is 3, by', 1], ['arrival is 4, by', 3]]);
+    play(
+      { boot: (id) => (id === 1 ? [{ type: 'persist', delta: ['x'], then: [send] }] : []) },
+      {},
+      {
+        observers: (moment) => [
+          {
+            booted: (node) => {
+              causes.push([`boot ${node} is ${moment.event}, by`, moment.cause]);
+            },
+            sent: () => {
+              causes.push([`sync is ${moment.event}, by`, moment.cause]);
+            },
+            stepped: () => {
+              causes.push([`arrival is ${moment.event}, by`, moment.cause]);
+            },
+          },
+        ],
+      },
+    );
+    expect(causes).toEqual([
+      ['boot 1 is 1, by', 0],
+      ['boot 2 is 2, by', 0],
+      ['sync is 3, by', 1],
+      ['arrival is 4, by', 3],
+    ]);
   });
 
   test('sees a step before its effects, and a durable write before what hangs on it', () => {
     const { lines } = play({
-      boot: (id) => (id === 1 ? [{ type: 'persist', delta: ['x'], then: [{ type: 'apply', index: 1, command: null, stateHash: 9 }] }] : []),
+      boot: (id) =>
+        id === 1
+          ? [{ type: 'persist', delta: ['x'], then: [{ type: 'apply', index: 1, command: null, stateHash: 9 }] }]
+          : [],
     });
-    expect(lines.slice(1)).toEqual(['0 booted 1 []', '0 persisted 1 ["x"] 1', '0 booted 2 []', '1000 durable 1 1', '1000 applied 1 1 9', '1000 ended false']);
+    expect(lines.slice(1)).toEqual([
+      '0 booted 1 []',
+      '0 persisted 1 ["x"] 1',
+      '0 booted 2 []',
+      '1000 durable 1 1',
+      '1000 applied 1 1 9',
+      '1000 ended false',
+    ]);
   });
 });
 
@@ -194,9 +249,13 @@ describe('a bound', () => {
   });
 
   test('ends even a node that does nothing but talk to itself', () => {
-    const babbling = { ...registerSystem, protocol: puppet({
-      boot: () => [{ type: 'resume', signal: null }], step: () => [{ type: 'resume', signal: null }],
-    }) };
+    const babbling = {
+      ...registerSystem,
+      protocol: puppet({
+        boot: () => [{ type: 'resume', signal: null }],
+        step: () => [{ type: 'resume', signal: null }],
+      }),
+    };
     expect(run({ ...registerCase(), maxEvents: 5000 }, babbling).verdict).toBe('unknown');
   });
 });
@@ -209,28 +268,46 @@ describe('a node that throws', () => {
 
   test('in a step is a violation with a signature, and the event at which it threw', () => {
     let steps = 0;
-    const outcome = run(registerCase(), broken({
-      step(state, event) {
-        if (++steps === 50) throw new RangeError('off by one');
-        return registerProtocol.step(state, event);
-      },
-    }));
+    const outcome = run(
+      registerCase(),
+      broken({
+        step(state, event) {
+          if (++steps === 50) throw new RangeError('off by one');
+          return registerProtocol.step(state, event);
+        },
+      }),
+    );
     expect(outcome.verdict).toBe('violated');
     expect(outcome.violations).toHaveLength(1);
     expect(outcome.violations[0]).toMatchObject({
-      checker: 'no-exception', class: 'outcome', signature: 'no-exception/node-threw[RangeError]', event: outcome.events,
+      checker: 'no-exception',
+      class: 'outcome',
+      signature: 'no-exception/node-threw[RangeError]',
+      event: outcome.events,
     });
     expect(outcome.violations[0]?.message).toContain('RangeError: off by one');
     expect(outcome.events).toBeGreaterThan(50);
   });
 
   test('when it boots, too', () => {
-    const outcome = run(registerCase(), broken({ boot: () => { throw new TypeError('no disk'); } }));
+    const outcome = run(
+      registerCase(),
+      broken({
+        boot: () => {
+          throw new TypeError('no disk');
+        },
+      }),
+    );
     expect(outcome.violations[0]?.signature).toBe('no-exception/node-threw[TypeError]');
   });
 
   test('for sending to a node that is none is found out', () => {
-    const outcome = run(registerCase(), broken({ step: () => [{ type: 'send', to: 99, message: { type: 'forward', request: 1, command: { type: 'read' } } }] }));
+    const outcome = run(
+      registerCase(),
+      broken({
+        step: () => [{ type: 'send', to: 99, message: { type: 'forward', request: 1, command: { type: 'read' } } }],
+      }),
+    );
     expect(outcome.violations[0]?.message).toContain('Node 2 threw AssertionError: no such link');
   });
 
@@ -253,7 +330,10 @@ describe('a node that throws', () => {
 
 test('a run in which no node gets a turn any more still ends at its bound of events', () => {
   const still = { minUs: 0, medianUs: 0, tailPpm: 0, maxUs: 0 };
-  const plan = { ...registerPlan, workload: { ...registerPlan.workload, clients: 1, loop: 'open' as const, pace: still } };
+  const plan = {
+    ...registerPlan,
+    workload: { ...registerPlan.workload, clients: 1, loop: 'open' as const, pace: still },
+  };
   const outcome = run({ ...registerCase(), plan, maxEvents: 2_000 }, registerSystem);
   expect(outcome).toMatchObject({ verdict: 'unknown', events: 2_000 });
 });
@@ -262,7 +342,9 @@ describe('a node that refuses its disk', () => {
   test('stays down, whatever is done to bring it up', () => {
     const refusing = { ...puppet({}), boot: () => ({ ok: false, reason: 'bad sector' }) as const };
     const { simulator, lines } = setUp(refusing, {
-      ...quiet, nodes: [1], phases: { chaosUs: 1000, calmUs: 1000 },
+      ...quiet,
+      nodes: [1],
+      phases: { chaosUs: 1000, calmUs: 1000 },
       faults: [{ at: 100, type: 'restart', node: 1 }],
     });
     drive(simulator, refusing, Infinity, () => false);

@@ -38,14 +38,26 @@ describe('what happens in one event', () => {
     observer.undelivered?.(1, 2, { type: 'ask' }, 'cut', 1);
     expect(played.trace.events).toEqual([
       { event: 0, timeUs: 0, cause: 0, happenings: [{ type: 'phase', name: 'chaos' }] },
-      { event: 1, timeUs: 10, cause: 0, happenings: [
-        { type: 'stepped', node: 1, event: { type: 'timer', nowUs: 10, wallUs: 10, timer: 'election' },
-          changes: [said('node 1 is candidate')] },
-        { type: 'sent', node: 1, to: 2, message: { type: 'ask' } },
-      ] },
-      { event: 2, timeUs: 25, cause: 1, happenings: [
-        { type: 'undelivered', from: 1, node: 2, message: { type: 'ask' }, reason: 'cut' },
-      ] },
+      {
+        event: 1,
+        timeUs: 10,
+        cause: 0,
+        happenings: [
+          {
+            type: 'stepped',
+            node: 1,
+            event: { type: 'timer', nowUs: 10, wallUs: 10, timer: 'election' },
+            changes: [said('node 1 is candidate')],
+          },
+          { type: 'sent', node: 1, to: 2, message: { type: 'ask' } },
+        ],
+      },
+      {
+        event: 2,
+        timeUs: 25,
+        cause: 1,
+        happenings: [{ type: 'undelivered', from: 1, node: 2, message: { type: 'ask' }, reason: 'cut' }],
+      },
     ]);
   });
 
@@ -56,7 +68,8 @@ describe('what happens in one event', () => {
     played.moment.nowUs = 20;
     played.observer.undelivered?.(2, 1, { type: 'ask' }, 'cut', 1);
     expect(played.trace.events.map(({ event, timeUs }) => ({ event, timeUs }))).toEqual([
-      { event: 1, timeUs: 10 }, { event: 1, timeUs: 20 },
+      { event: 1, timeUs: 10 },
+      { event: 1, timeUs: 20 },
     ]);
   });
 
@@ -98,8 +111,9 @@ describe('the bound', () => {
       played.event(i, 0);
       played.observer.durable?.(1, i);
     }
-    expect(played.trace.events.map(({ event }) => event)).toEqual(
-        [1225, 1226, 1227, 1228, 1229, 1230, 1231, 1232, 1233, 1234]);
+    expect(played.trace.events.map(({ event }) => event)).toEqual([
+      1225, 1226, 1227, 1228, 1229, 1230, 1231, 1232, 1233, 1234,
+    ]);
     expect(played.trace.forgotten).toBe(1224);
   });
 

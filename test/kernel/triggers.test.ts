@@ -23,7 +23,11 @@ const work: readonly PuppetEffect[] = [
 /** Node 1 does its work at 1000 and at 5000, with these faults. */
 function working(...faults: readonly Fault[]): Played {
   const asks: Fault[] = [1000, 5000].map((at) => ({ at, type: 'request', node: 1, command: null }));
-  return play({ step: (_id, event) => (event.type === 'request' ? work : []) }, { faults: [...asks, ...faults] }, { points });
+  return play(
+    { step: (_id, event) => (event.type === 'request' ? work : []) },
+    { faults: [...asks, ...faults] },
+    { points },
+  );
 }
 
 function crash(when: When, more: { readonly afterUs?: number } = {}): Fault {
@@ -32,8 +36,14 @@ function crash(when: When, more: { readonly afterUs?: number } = {}): Fault {
 
 /** What node 1 did before it went down: what it sent and wrote. */
 function done(played: Played): readonly string[] {
-  return played.lines.filter((line) => / sent | persisted | crashed | durable /.test(line))
-    .map((line) => line.split(' ').filter((word) => !/made=|\[|^\d+$|1>2/.test(word)).join(' '));
+  return played.lines
+    .filter((line) => / sent | persisted | crashed | durable /.test(line))
+    .map((line) =>
+      line
+        .split(' ')
+        .filter((word) => !/made=|\[|^\d+$|1>2/.test(word))
+        .join(' '),
+    );
 }
 
 describe('a crash at a point', () => {
@@ -75,8 +85,11 @@ describe('a crash at a point', () => {
 
   test('strikes when a barrier is durable at once, too', () => {
     const barrier: PuppetEffect = { type: 'persist', delta: [], then: [send('never')] };
-    const played = play({ boot: (id) => (id === 1 ? [barrier] : []) },
-      { faults: [crash({ point: 'write', nth: 1, side: 'durable' })] }, { points });
+    const played = play(
+      { boot: (id) => (id === 1 ? [barrier] : []) },
+      { faults: [crash({ point: 'write', nth: 1, side: 'durable' })] },
+      { points },
+    );
     expect(played.find('crashed')).toHaveLength(1);
     expect(played.find('sent')).toEqual([]);
   });
@@ -90,13 +103,23 @@ describe('a trigger', () => {
   });
 
   test('names the node at which it fired to whoever looks on', () => {
-    expect(working(crash({ point: 'write', nth: 1, side: 'before' })).find('fault crash')).toEqual(['1000 fault crash 1']);
+    expect(working(crash({ point: 'write', nth: 1, side: 'before' })).find('fault crash')).toEqual([
+      '1000 fault crash 1',
+    ]);
   });
 
   test('of two faults on one point both strike, in the order of the plan', () => {
     const when: When = { point: 'write', nth: 1, side: 'before' };
-    const played = working({ type: 'pause', node: 'subject', forUs: 100, when }, { type: 'jump', node: 'subject', byUs: 5, when });
-    expect(played.find('fault', ' 1').filter((line) => !line.includes('request')).map((line) => line.split(' ')[2])).toEqual(['pause', 'jump']);
+    const played = working(
+      { type: 'pause', node: 'subject', forUs: 100, when },
+      { type: 'jump', node: 'subject', byUs: 5, when },
+    );
+    expect(
+      played
+        .find('fault', ' 1')
+        .filter((line) => !line.includes('request'))
+        .map((line) => line.split(' ')[2]),
+    ).toEqual(['pause', 'jump']);
   });
 
   test('that names no point is refused before the run', () => {

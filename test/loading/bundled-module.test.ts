@@ -10,9 +10,15 @@ import { folder } from '../support/folder.ts';
 function bundled(part: string): string | null {
   const path = folder();
   writeFileSync(join(path, 'part.ts'), part);
-  writeFileSync(join(path, 'system.ts'), [
-    '#!/usr/bin/env node', "import { defineSystem } from 'whitewater';", "import { part } from './part.ts';", 'export const system = defineSystem(part);',
-  ].join('\n'));
+  writeFileSync(
+    join(path, 'system.ts'),
+    [
+      '#!/usr/bin/env node',
+      "import { defineSystem } from 'whitewater';",
+      "import { part } from './part.ts';",
+      'export const system = defineSystem(part);',
+    ].join('\n'),
+  );
   return bundledModule(join(path, 'system.ts'));
 }
 

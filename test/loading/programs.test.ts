@@ -10,8 +10,14 @@ async function isRepeatable(source: string): Promise<boolean> {
 }
 
 it('a script that needs Deno or Bun runs as a native program', async () => {
-  expect(await isRepeatable('#!/usr/bin/env -S deno run --allow-env\nfor await (const chunk of Deno.stdin.readable) console.log(chunk);')).toBe(false);
-  expect(await isRepeatable('#!/usr/bin/env -S deno run\nimport { a } from "https://deno.land/a.ts"; a();')).toBe(false);
+  expect(
+    await isRepeatable(
+      '#!/usr/bin/env -S deno run --allow-env\nfor await (const chunk of Deno.stdin.readable) console.log(chunk);',
+    ),
+  ).toBe(false);
+  expect(await isRepeatable('#!/usr/bin/env -S deno run\nimport { a } from "https://deno.land/a.ts"; a();')).toBe(
+    false,
+  );
   expect(await isRepeatable('#!/usr/bin/env -S deno run\nimport { a } from "jsr:@std/a"; a();')).toBe(false);
   expect(await isRepeatable('#!/usr/bin/env bun\nfor await (const line of console) console.log(line);')).toBe(false);
 });

@@ -17,8 +17,12 @@ const impure: Readonly<Record<string, () => unknown>> = {
   'setTimeout': () => setTimeout(() => {}, 0),
   'setInterval': () => setInterval(() => {}, 1e6),
   'setImmediate': () => setImmediate(() => {}),
-  'queueMicrotask': () => { queueMicrotask(() => {}); },
-  'process.nextTick': () => { process.nextTick(() => {}); },
+  'queueMicrotask': () => {
+    queueMicrotask(() => {});
+  },
+  'process.nextTick': () => {
+    process.nextTick(() => {});
+  },
   'fetch': () => fetch('http://127.0.0.1:1'),
 };
 
@@ -29,14 +33,21 @@ describe('the trap', () => {
 
   test('gives back what the body gives, and leaves everything as it was, also when the body throws', () => {
     const spots: readonly (readonly [holder: object, name: string])[] = [
-      [globalThis, 'Date'], [globalThis, 'setTimeout'], [globalThis, 'fetch'], [Math, 'random'], [performance, 'now'],
+      [globalThis, 'Date'],
+      [globalThis, 'setTimeout'],
+      [globalThis, 'fetch'],
+      [Math, 'random'],
+      [performance, 'now'],
       [crypto, 'randomBytes'],
     ];
-    const standing = (): readonly unknown[] =>
-      spots.map(([holder, name]): unknown => Reflect.get(holder, name));
+    const standing = (): readonly unknown[] => spots.map(([holder, name]): unknown => Reflect.get(holder, name));
     const before = standing();
     expect(trapped(() => 1 + 1)).toBe(2);
-    expect(() => trapped(() => { throw new Error('of its own'); })).toThrow('of its own');
+    expect(() =>
+      trapped(() => {
+        throw new Error('of its own');
+      }),
+    ).toThrow('of its own');
     expect(standing()).toEqual(before);
     expect(Date.now()).toBeGreaterThan(0);
     expect(randomUUID()).toHaveLength(36);

@@ -18,11 +18,31 @@ const playing = (body: string): string => file(`export default scenario({ title:
 
 describe('code that ends the program', () => {
   test.each([
-    ['while a scenario is loaded', ['scenario', 'run', file('process.exit(0);')], /the file can't be loaded: it ends the process/],
-    ['while it waits for ever', ['scenario', 'run', file('await new Promise(() => {});')], /or waits for something that never happens/],
-    ['while a scenario is played', ['scenario', 'run', playing('play() { process.exit(0); }')], /its code ended the process/],
-    ['while a system is loaded', ['campaign', '--seeds', '2', '--system', system('leaving')], /leaving.js: the file can't be loaded/],
-    ['while a system waits', ['replay', '--seed', '2', '--system', system('waiting')], /waiting.js: the file can't be loaded/],
+    [
+      'while a scenario is loaded',
+      ['scenario', 'run', file('process.exit(0);')],
+      /the file can't be loaded: it ends the process/,
+    ],
+    [
+      'while it waits for ever',
+      ['scenario', 'run', file('await new Promise(() => {});')],
+      /or waits for something that never happens/,
+    ],
+    [
+      'while a scenario is played',
+      ['scenario', 'run', playing('play() { process.exit(0); }')],
+      /its code ended the process/,
+    ],
+    [
+      'while a system is loaded',
+      ['campaign', '--seeds', '2', '--system', system('leaving')],
+      /leaving.js: the file can't be loaded/,
+    ],
+    [
+      'while a system waits',
+      ['replay', '--seed', '2', '--system', system('waiting')],
+      /waiting.js: the file can't be loaded/,
+    ],
     ['in a run', ['replay', '--seed', '2', '--nodes', '5', '--system', system('dying')], /its code ended the process/],
   ])('%s is wrong usage, and told', async (_when, args, message) => {
     const { code, stdout, stderr } = await spawned(...args);
@@ -48,11 +68,21 @@ describe('a system’s file', () => {
   });
 
   test.each([
-    ['with wrong syntax', 'mine.js', 'export const one = 1;\nexport default { two: 2;\n', /mine\.js:2:24: Expected "}"/],
+    [
+      'with wrong syntax',
+      'mine.js',
+      'export const one = 1;\nexport default { two: 2;\n',
+      /mine\.js:2:24: Expected "}"/,
+    ],
     ['with wrong syntax in TypeScript', 'mine.ts', 'export default { two: 2;\n', /mine\.ts:1:24: Expected "}"/],
     ['that throws', 'mine.js', '\nthrow new Error("on\\npurpose");\n', /mine\.js:2:7: on\\npurpose\n$/],
     ['that throws within a function of Node', 'mine.js', 'JSON.parse("{");\n', /mine\.js:1:6: Expected/],
-    ['that imports a missing file', 'mine.js', 'import "./missing.js";\n', /mine\.js:1:8: Could not resolve ".\/missing.js"/],
+    [
+      'that imports a missing file',
+      'mine.js',
+      'import "./missing.js";\n',
+      /mine\.js:1:8: Could not resolve ".\/missing.js"/,
+    ],
   ])('%s is bad input, and the message has its position', async (_what, name, text, message) => {
     const { code, stdout, stderr } = await whitewater('replay', '--seed', '1', '--system', written(name, text));
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
@@ -77,22 +107,36 @@ describe('a system’s file', () => {
 
 describe('what it prints goes to standard error', () => {
   test('of a system, here and in the workers', async () => {
-    const { code, stderr, campaign } = await whitewater('campaign', '--seeds', '4', '--system', system('chatty'), '--json');
+    const { code, stderr, campaign } = await whitewater(
+      'campaign',
+      '--seeds',
+      '4',
+      '--system',
+      system('chatty'),
+      '--json',
+    );
     expect({ code, seeds: campaign.seeds }).toEqual({ code: 0, seeds: 4 });
     expect(stderr).toMatch(/the module is loaded[^]*a node boots/);
   });
 
   test('of a scenario', async () => {
-    const { stdout, stderr } = await whitewater('scenario', 'run',
-      playing('play(world) { console.log("it plays"); world.expect("so it is", true); }'), '--json');
+    const { stdout, stderr } = await whitewater(
+      'scenario',
+      'run',
+      playing('play(world) { console.log("it plays"); world.expect("so it is", true); }'),
+      '--json',
+    );
     expect(JSON.parse(stdout)).toMatchObject({ passed: true });
     expect(stderr).toBe('it plays\n');
   });
 });
 
 test('a scenario that waits has failed a check, whatever becomes of its promise', async () => {
-  const { code, stdout, stderr } = await whitewater('scenario', 'run',
-    playing('async play(world) { world.expect("so it is", true); await null; throw new Error("late"); }'));
+  const { code, stdout, stderr } = await whitewater(
+    'scenario',
+    'run',
+    playing('async play(world) { world.expect("so it is", true); await null; throw new Error("late"); }'),
+  );
   expect({ code, stderr }).toEqual({ code: 1, stderr: '' });
   expect(stdout).toMatch(/✗ play must not return a promise/);
 });

@@ -11,12 +11,26 @@ import { broken } from './staged.ts';
 function labelsOf(...timesUs: readonly number[]): readonly string[] {
   const texts: string[] = [];
   const surface: Partial<Surface> = {
-    measureText: () => ({ width: 40 }) as TextMetrics, fillRect: () => undefined, fillText: (text) => { texts.push(text); },
+    measureText: () => ({ width: 40 }) as TextMetrics,
+    fillRect: () => undefined,
+    fillText: (text) => {
+      texts.push(text);
+    },
   };
-  const landmarks = timesUs.map((timeUs, i) => ({ type: 'violation' as const, event: i + 1, timeUs, node: 1, text: '' }));
+  const landmarks = timesUs.map((timeUs, i) => ({
+    type: 'violation' as const,
+    event: i + 1,
+    timeUs,
+    node: 1,
+    text: '',
+  }));
   const scene: Scene = {
-    view: { ...broken.view, landmarks }, index: broken.index, palette: LIGHT, slice: null,
-    geometry: layOut(1000, 400, { fromUs: 0, toUs: 1_000_000 }, [1], []), filter: { nodes: new Set(), kinds: new Set(), stretch: null },
+    view: { ...broken.view, landmarks },
+    index: broken.index,
+    palette: LIGHT,
+    slice: null,
+    geometry: layOut(1000, 400, { fromUs: 0, toUs: 1_000_000 }, [1], []),
+    filter: { nodes: new Set(), kinds: new Set(), stretch: null },
   };
   drawFlags(surface as Surface, scene);
   return texts;

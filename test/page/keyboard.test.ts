@@ -12,12 +12,15 @@ describe('a key', () => {
   });
 
   test('stands for one action alone', () => {
-    const pressed = SHORTCUTS.flatMap(({ keys, shift = false }) => keys.map((key) => `${key.length > 1 && shift ? 'Shift ' : ''}${key}`));
+    const pressed = SHORTCUTS.flatMap(({ keys, shift = false }) =>
+      keys.map((key) => `${key.length > 1 && shift ? 'Shift ' : ''}${key}`),
+    );
     expect(pressed).toHaveLength(new Set(pressed).size);
   });
 
-  test('with control, command or alt is the browser\'s', () => {
-    for (const held of ['ctrlKey', 'metaKey', 'altKey']) expect(actionOfKey({ ...plain, key: 'f', [held]: true })).toBeNull();
+  test("with control, command or alt is the browser's", () => {
+    for (const held of ['ctrlKey', 'metaKey', 'altKey'])
+      expect(actionOfKey({ ...plain, key: 'f', [held]: true })).toBeNull();
   });
 
   test('that only shift makes is taken with shift down', () => {

@@ -82,7 +82,9 @@ suite(`the page of a user's own system${chromium === null ? ' (skipped: there is
     const module = join(folder(), 'large.wasm');
     writeFileSync(module, wasmModule({ unused: 5 << 20 }));
     const { page } = await open(module);
-    expect(await limitationOf(page)).toContain('but not the code of idle, because its module has 5.0 MB, and the limit is 4 MB.');
+    expect(await limitationOf(page)).toContain(
+      'but not the code of idle, because its module has 5.0 MB, and the limit is 4 MB.',
+    );
     await page.close();
   });
 

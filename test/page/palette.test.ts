@@ -4,14 +4,20 @@ import { describe, expect, test } from 'vitest';
 import { familyColour } from '../../src/page/theme/families.ts';
 import { customProperties, DARK, LIGHT, toneOf } from '../../src/page/theme/palette.ts';
 
-const themes = [['light', LIGHT], ['dark', DARK]] as const;
+const themes = [
+  ['light', LIGHT],
+  ['dark', DARK],
+] as const;
 
 describe.each(themes)('the %s theme', (_, palette) => {
   const { ink, muted, good, doubtful, bad, accent, panel, ground, sunken } = palette;
 
-  test.each(Object.entries({ ink, muted, good, doubtful, bad, accent }))('%s can be read on every ground', (_name, colour) => {
-    for (const each of [panel, ground, sunken]) expect(contrast(colour, each)).toBeGreaterThanOrEqual(4.5);
-  });
+  test.each(Object.entries({ ink, muted, good, doubtful, bad, accent }))(
+    '%s can be read on every ground',
+    (_name, colour) => {
+      for (const each of [panel, ground, sunken]) expect(contrast(colour, each)).toBeGreaterThanOrEqual(4.5);
+    },
+  );
 
   test.each(Object.entries(palette.roles))('the words on a %s can be read', (_role, { fill, ink: words }) => {
     expect(contrast(words, fill)).toBeGreaterThanOrEqual(4.5);
@@ -40,11 +46,22 @@ describe('colours', () => {
   });
 
   test('of a kind do not hang on which others there are', () => {
-    expect(familyColour('requestVote', ['requestVote'], DARK)).toBe(familyColour('requestVote', ['a', 'b', 'requestVote'], DARK));
+    expect(familyColour('requestVote', ['requestVote'], DARK)).toBe(
+      familyColour('requestVote', ['a', 'b', 'requestVote'], DARK),
+    );
   });
 
-  test.each([['leader', 'leader'], ['candidate', 'candidate'], ['preCandidate', 'candidate'], ['learner', 'learner'], ['down', 'down'],
-    ['refused', 'down'], ['retired', 'down'], ['paused', 'paused'], ['keeper', 'other']] as const)('%s has the tone of %s', (state, tone) => {
+  test.each([
+    ['leader', 'leader'],
+    ['candidate', 'candidate'],
+    ['preCandidate', 'candidate'],
+    ['learner', 'learner'],
+    ['down', 'down'],
+    ['refused', 'down'],
+    ['retired', 'down'],
+    ['paused', 'paused'],
+    ['keeper', 'other'],
+  ] as const)('%s has the tone of %s', (state, tone) => {
     expect(toneOf(state)).toBe(tone);
   });
 });

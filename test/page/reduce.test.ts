@@ -48,7 +48,12 @@ describe('a step', () => {
   });
 
   test('passes over hidden nodes and kinds', () => {
-    const hidden = after(atStart, { type: 'toggleNode', node: 1 }, { type: 'toggleKind', kind: 'disks' }, { type: 'toggleKind', kind: 'timers' });
+    const hidden = after(
+      atStart,
+      { type: 'toggleNode', node: 1 },
+      { type: 'toggleKind', kind: 'disks' },
+      { type: 'toggleKind', kind: 'timers' },
+    );
     const stops = new Set<number>();
     let state = hidden;
     for (let i = 0; i < 200; i++) {
@@ -85,14 +90,17 @@ describe('a step', () => {
 });
 
 describe('a jump', () => {
-  test.each(['election', 'commit', 'fault', 'any'] as const)('to the next %s lands on one, and back on the one before', (to) => {
-    const first = after(atStart, { type: 'jump', to, by: 1 });
-    const second = after(first, { type: 'jump', to, by: 1 });
-    expect(first.position.event).toBeGreaterThan(0);
-    expect(second.position.event).toBeGreaterThan(first.position.event);
-    expect(after(second, { type: 'jump', to, by: -1 }).position.event).toBe(first.position.event);
-    expect(sound.view.landmarks.map(({ event }) => event)).toContain(second.position.event);
-  });
+  test.each(['election', 'commit', 'fault', 'any'] as const)(
+    'to the next %s lands on one, and back on the one before',
+    (to) => {
+      const first = after(atStart, { type: 'jump', to, by: 1 });
+      const second = after(first, { type: 'jump', to, by: 1 });
+      expect(first.position.event).toBeGreaterThan(0);
+      expect(second.position.event).toBeGreaterThan(first.position.event);
+      expect(after(second, { type: 'jump', to, by: -1 }).position.event).toBe(first.position.event);
+      expect(sound.view.landmarks.map(({ event }) => event)).toContain(second.position.event);
+    },
+  );
 
   test('stays where it is if there is nothing to jump to', () => {
     expect(after(atStart, { type: 'jump', to: 'violation', by: 1 }).position).toEqual(atStart.position);
@@ -100,7 +108,10 @@ describe('a jump', () => {
 
   test('leaves the moment in sight', () => {
     for (const to of ['election', 'fault', 'commit'] as const) {
-      const { position: { timeUs }, window } = after(atStart, { type: 'jump', to, by: 1 }, { type: 'jump', to, by: 1 });
+      const {
+        position: { timeUs },
+        window,
+      } = after(atStart, { type: 'jump', to, by: 1 }, { type: 'jump', to, by: 1 });
       expect(timeUs).toBeGreaterThanOrEqual(window.fromUs);
       expect(timeUs).toBeLessThanOrEqual(window.toUs);
     }
@@ -126,15 +137,18 @@ describe('playing', () => {
   });
 
   test('is no faster and no slower than there are speeds', () => {
-    const faster = Array.from({ length: 20 }, () => ({ type: 'faster', by: 1 } as const));
+    const faster = Array.from({ length: 20 }, () => ({ type: 'faster', by: 1 }) as const);
     expect(after(atStart, ...faster).speedUs).toBe(SPEEDS_US.at(-1));
-    const slower = faster.map(() => ({ type: 'faster', by: -1 } as const));
+    const slower = faster.map(() => ({ type: 'faster', by: -1 }) as const);
     expect(after(atStart, ...slower).speedUs).toBe(SPEEDS_US[0]);
   });
 });
 
 describe('another run', () => {
-  const other = { ...staged(withOtherLuck(broken.view.testCase, 400, 'other')), origin: { parent: 0, event: 400, text: 'other luck' } };
+  const other = {
+    ...staged(withOtherLuck(broken.view.testCase, 400, 'other')),
+    origin: { parent: 0, event: 400, text: 'other luck' },
+  };
 
   test('is shown from where it parted, and the first is a click away', () => {
     const before = initialState(broken, 'light');
@@ -146,8 +160,13 @@ describe('another run', () => {
   });
 
   test('that is shorter is shown at its end', () => {
-    const far = after(initialState(sound, 'light'), { type: 'stage', run: { ...broken, origin: other.origin } }, { type: 'show', run: 0 },
-      { type: 'toEnd', by: 1 }, { type: 'show', run: 1 });
+    const far = after(
+      initialState(sound, 'light'),
+      { type: 'stage', run: { ...broken, origin: other.origin } },
+      { type: 'show', run: 0 },
+      { type: 'toEnd', by: 1 },
+      { type: 'show', run: 1 },
+    );
     expect(far.position.event).toBe(Math.min(last, broken.view.events.count - 1));
   });
 });
@@ -156,8 +175,15 @@ test('nothing that is done changes what was', () => {
   const [position, window] = [Object.freeze({ ...atStart.position }), Object.freeze({ ...atStart.window })];
   const frozen = Object.freeze({ ...atStart, position, window });
   const actions: readonly Action[] = [
-    { type: 'step', by: 1 }, { type: 'seek', timeUs: 5000 }, { type: 'zoom', factor: 2 }, { type: 'pan', share: 0.5 },
-    { type: 'wholeRun' }, { type: 'toggleTheme' }, { type: 'toggleHelp' }, { type: 'select', node: 2 }, { type: 'toggleSlice' },
+    { type: 'step', by: 1 },
+    { type: 'seek', timeUs: 5000 },
+    { type: 'zoom', factor: 2 },
+    { type: 'pan', share: 0.5 },
+    { type: 'wholeRun' },
+    { type: 'toggleTheme' },
+    { type: 'toggleHelp' },
+    { type: 'select', node: 2 },
+    { type: 'toggleSlice' },
     { type: 'look', window: { fromUs: 0, toUs: 1000 } },
   ];
   for (const action of actions) expect(() => reduce(frozen, action)).not.toThrow();

@@ -20,7 +20,8 @@ describe('the index of a run', () => {
   test('knows what came of an event: just those that name it as their cause', () => {
     for (let event = 1; event < view.events.count; event++) {
       expect(index.effects(at(view.events.cause, event), Infinity)).toEqual(
-        at(view.events.cause, event) === 0 ? [] : expect.arrayContaining([event]));
+        at(view.events.cause, event) === 0 ? [] : expect.arrayContaining([event]),
+      );
     }
     const events = Array.from({ length: view.events.count }, (_, event) => event);
     const all = events.flatMap((event) => index.effects(event, Infinity));
@@ -30,8 +31,9 @@ describe('the index of a run', () => {
   test('names every message under way at a moment, and no other', () => {
     for (const event of [50, 200, 431]) {
       const timeUs = at(view.events.timeUs, event);
-      const expected = view.travels.filter(({ sentAt, arrivedAt, endUs }) => sentAt <= event
-        && (arrivedAt === null ? endUs > timeUs : arrivedAt > event));
+      const expected = view.travels.filter(
+        ({ sentAt, arrivedAt, endUs }) => sentAt <= event && (arrivedAt === null ? endUs > timeUs : arrivedAt > event),
+      );
       expect(new Set(index.underWay(event, timeUs))).toEqual(new Set(expected));
     }
   });
@@ -87,7 +89,10 @@ describe('a run that was continued with a change', () => {
 
   test('passes, or fails in another way, without running nodes', () => {
     const { nodes } = broken.view;
-    const crashed = nodes.reduce((testCase, node) => withFault(testCase, 1000, { type: 'retire', node }), broken.view.testCase);
+    const crashed = nodes.reduce(
+      (testCase, node) => withFault(testCase, 1000, { type: 'retire', node }),
+      broken.view.testCase,
+    );
     const { view: quiet } = staged({ ...crashed, stopAt: 'outcome' });
     const compared = comparedWith(quiet, broken.view, 1);
     expect(compared).toMatch(/^This run (passes|fails in another way)/);

@@ -2,23 +2,36 @@
 
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
-import { clampWindow, following, legibleWindow, moved, NARROWEST_US, wholeRun, widthOf, zoomed } from '../../src/page/state/window.ts';
+import {
+  clampWindow,
+  following,
+  legibleWindow,
+  moved,
+  NARROWEST_US,
+  wholeRun,
+  widthOf,
+  zoomed,
+} from '../../src/page/state/window.ts';
 
 const END_US = 6_000_000;
 const time = fc.integer({ min: 0, max: END_US });
-const window = fc.tuple(time, fc.integer({ min: 1, max: 10_000_000 }))
+const window = fc
+  .tuple(time, fc.integer({ min: 1, max: 10_000_000 }))
   .map(([fromUs, width]) => clampWindow({ fromUs, toUs: fromUs + width }, END_US));
 
 describe('the window', () => {
-  test.prop([window, fc.double({ min: 0.01, max: 100, noNaN: true }), time])('is never outside the run, nor too narrow', (given, factor, around) => {
-    const whole = wholeRun(END_US);
-    const others = [zoomed(given, factor, around, END_US), moved(given, around - END_US / 2, END_US)];
-    for (const each of [given, ...others]) {
-      expect(each.fromUs).toBeGreaterThanOrEqual(whole.fromUs - 1e-6);
-      expect(each.toUs).toBeLessThanOrEqual(whole.toUs + 1e-6);
-      expect(widthOf(each)).toBeGreaterThanOrEqual(NARROWEST_US - 1e-6);
-    }
-  });
+  test.prop([window, fc.double({ min: 0.01, max: 100, noNaN: true }), time])(
+    'is never outside the run, nor too narrow',
+    (given, factor, around) => {
+      const whole = wholeRun(END_US);
+      const others = [zoomed(given, factor, around, END_US), moved(given, around - END_US / 2, END_US)];
+      for (const each of [given, ...others]) {
+        expect(each.fromUs).toBeGreaterThanOrEqual(whole.fromUs - 1e-6);
+        expect(each.toUs).toBeLessThanOrEqual(whole.toUs + 1e-6);
+        expect(widthOf(each)).toBeGreaterThanOrEqual(NARROWEST_US - 1e-6);
+      }
+    },
+  );
 
   test('keeps the point around which it is zoomed where it is on the screen', () => {
     const before = { fromUs: 1_000_000, toUs: 2_000_000 };
@@ -36,7 +49,15 @@ describe('the window', () => {
 
   test('at first leaves out the empty time before the first message', () => {
     const travel = {
-      from: 1, to: 2, type: 'requestVote', background: false, sentUs: 900_000, sentAt: 3, endUs: 910_000, arrivedAt: 4, lost: null,
+      from: 1,
+      to: 2,
+      type: 'requestVote',
+      background: false,
+      sentUs: 900_000,
+      sentAt: 3,
+      endUs: 910_000,
+      arrivedAt: 4,
+      lost: null,
     };
     const { fromUs, toUs } = legibleWindow({ travels: [travel], endUs: 1_000_000 }, 1_000_000);
     expect(fromUs).toBeGreaterThan(800_000);

@@ -1,7 +1,15 @@
 // Ongaro's dissertation: CheckQuorum (§6.2) and ignoring requests for votes while a leader is heard (§4.2.3), a test for
 // each sentence that a single node can keep or break.
 import { describe, expect, test } from 'vitest';
-import { appendEntries, leader, matched, mismatched, requestPreVote, requestVote, TestNode } from '../support/raft-node.ts';
+import {
+  appendEntries,
+  leader,
+  matched,
+  mismatched,
+  requestPreVote,
+  requestVote,
+  TestNode,
+} from '../support/raft-node.ts';
 
 const settings = { checkQuorum: true };
 const nodes = [1, 2, 3, 4, 5];
@@ -15,7 +23,12 @@ describe('CheckQuorum (§6.2)', () => {
     node.nowUs = 299_999;
     expect(node.fire('heartbeat').state.role).toBe('leader');
     node.nowUs = 300_000;
-    expect(node.fire('heartbeat').state).toMatchObject({ role: 'follower', currentTerm: 1, leader: null, progress: [] });
+    expect(node.fire('heartbeat').state).toMatchObject({
+      role: 'follower',
+      currentTerm: 1,
+      leader: null,
+      progress: [],
+    });
   });
 
   test('it says so to nobody, sends no more heartbeats, and waits for another leader', () => {
@@ -121,7 +134,7 @@ describe('a request for a vote, within the minimum election timeout of hearing f
     expect(node.takeOne()).toMatchObject({ term: 9, voteGranted: true });
   });
 
-  test('is served by a node that knows of a newer term than its leader\'s', () => {
+  test("is served by a node that knows of a newer term than its leader's", () => {
     const node = follower().receive(1, mismatched(5, 1, 0));
     node.receive(2, request);
     expect(node.takeOne()).toMatchObject({ term: 9, voteGranted: true });

@@ -4,7 +4,17 @@ import { describe, expect, test } from 'vitest';
 import { get, inSession, openSession, takeSnapshot } from '../../src/debug/scenario/commands.ts';
 import { rules, type Rules } from '../../src/systems/raft/node/rules.ts';
 import {
-  answerTo, append, ask, beat, cluster, elect, member, put, ready, refused, working,
+  answerTo,
+  append,
+  ask,
+  beat,
+  cluster,
+  elect,
+  member,
+  put,
+  ready,
+  refused,
+  working,
 } from '../support/raft-cluster.ts';
 import { matched, mismatched, type TestNode } from '../support/raft-node.ts';
 
@@ -37,20 +47,26 @@ describe('a session (diss. §6.3)', () => {
   });
 
   test('a retry that comes while the first attempt is not committed is told apart when it is applied', () => {
-    const node = serving().request(3, inSession(2, 1, append('a'))).request(4, inSession(2, 1, append('a')));
+    const node = serving()
+      .request(3, inSession(2, 1, append('a')))
+      .request(4, inSession(2, 1, append('a')));
     expect(commit(node).state.machine.read('x')).toBe('a');
     expect([answerTo(node, 3), answerTo(node, 4)]).toEqual([ok(3), ok(3)]);
     expect(node.applied.slice(-2).map(({ tookEffect }) => tookEffect)).toEqual([true, false]);
   });
 
   test('a retry gets the value that the first attempt got, though it is another by now', () => {
-    const node = serving().request(3, inSession(2, 1, put(7))).request(4, inSession(2, 2, get('x'), 1));
+    const node = serving()
+      .request(3, inSession(2, 1, put(7)))
+      .request(4, inSession(2, 2, get('x'), 1));
     commit(node.request(5, put(8)).request(6, inSession(2, 2, get('x'), 1)));
     expect([answerTo(node, 4), answerTo(node, 6)]).toEqual([ok(4, 7), ok(4, 7)]);
   });
 
   test('the next operation of a session is a new one', () => {
-    const node = serving().request(3, inSession(2, 1, append('a'))).request(4, inSession(2, 2, append('a')));
+    const node = serving()
+      .request(3, inSession(2, 1, append('a')))
+      .request(4, inSession(2, 2, append('a')));
     expect(commit(node).state.machine.read('x')).toBe('aa');
   });
 
@@ -60,7 +76,9 @@ describe('a session (diss. §6.3)', () => {
   });
 
   test('keeps the answers to several operations at a time, in whatever order they come', () => {
-    const node = serving().request(3, inSession(2, 2, append('b'), 1)).request(4, inSession(2, 1, append('a'), 1));
+    const node = serving()
+      .request(3, inSession(2, 2, append('b'), 1))
+      .request(4, inSession(2, 1, append('a'), 1));
     commit(node);
     node.request(5, inSession(2, 1, append('a'), 1)).request(6, inSession(2, 2, append('b'), 1));
     expect([5, 6].map((request) => answerTo(node, request))).toEqual([ok(4), ok(3)]);
@@ -68,7 +86,11 @@ describe('a session (diss. §6.3)', () => {
   });
 
   test('"the server then discards all responses" that the client has: such a retry is refused, with no effect', () => {
-    const node = commit(serving().request(3, inSession(2, 1, append('a'))).request(4, inSession(2, 2, append('b'))));
+    const node = commit(
+      serving()
+        .request(3, inSession(2, 1, append('a')))
+        .request(4, inSession(2, 2, append('b'))),
+    );
     commit(node.request(5, inSession(2, 1, append('a'))));
     expect(answerTo(node, 5)).toEqual(refused('already-answered'));
     expect(node.state.machine.read('x')).toBe('ab');
@@ -83,7 +105,9 @@ describe('a session (diss. §6.3)', () => {
 
   test('with the rule broken that refuses it, a retry after its end takes effect again', () => {
     const broken: Rules = {
-      ...rules, standingInSession: (session, command) => (session === undefined ? 'new' : rules.standingInSession(session, command)),
+      ...rules,
+      standingInSession: (session, command) =>
+        session === undefined ? 'new' : rules.standingInSession(session, command),
     };
     const values = [rules, broken].map((played) => {
       const node = commit(serving({ settings, rules: played }).request(3, inSession(2, 1, append('a'))));
@@ -167,7 +191,10 @@ describe('sessions are part of the replicated state (diss. §6.3)', () => {
     const broken = { ...rules, piecesOf: slots };
     const values = [rules, broken].map((played) => {
       const node = serving({ nodes: [1], settings, rules: played });
-      node.request(3, inSession(2, 1, append('a'))).request(4, takeSnapshot()).crash();
+      node
+        .request(3, inSession(2, 1, append('a')))
+        .request(4, takeSnapshot())
+        .crash();
       node.fire('election').request(5, inSession(2, 1, append('a')));
       return answerTo(node, 5);
     });
@@ -185,7 +212,11 @@ describe('expiry (diss. §6.3)', () => {
 
   test('one that asked for something in time stays open', () => {
     const node = serving();
-    for (const [request, nowUs] of [[3, 1_000_000], [4, 2_000_000], [5, 3_000_000]] as const) {
+    for (const [request, nowUs] of [
+      [3, 1_000_000],
+      [4, 2_000_000],
+      [5, 3_000_000],
+    ] as const) {
       node.nowUs = nowUs;
       commit(node.request(request, inSession(2, request - 2, append('a'))));
     }
@@ -195,7 +226,7 @@ describe('expiry (diss. §6.3)', () => {
     expect(answerTo(node, 6)).toEqual(refused('session-expired'));
   });
 
-  test('it goes by the log\'s clock: all nodes close it at the same entry, whatever their own clocks show', () => {
+  test("it goes by the log's clock: all nodes close it at the same entry, whatever their own clocks show", () => {
     const all = cluster([1, 2, 3], { settings });
     const one = member(all, 1);
     member(all, 2).nowUs = 500_000_000;
@@ -209,7 +240,7 @@ describe('expiry (diss. §6.3)', () => {
     expect(new Set(all.map(({ state }) => state.machine.stateHash)).size).toBe(1);
   });
 
-  test('by each node\'s own clock their states would part', () => {
+  test("by each node's own clock their states would part", () => {
     const broken = { ...rules, sessionClock: ({ nowUs }: TestNode['state']) => nowUs };
     const all = cluster([1, 2, 3], { settings, rules: broken });
     const one = member(all, 1);
@@ -221,7 +252,7 @@ describe('expiry (diss. §6.3)', () => {
     expect(new Set(all.map(({ state }) => state.machine.stateHash)).size).toBe(2);
   });
 
-  test('the log\'s clock goes on from the last entry, whatever the new leader\'s own clock shows, and never back', () => {
+  test("the log's clock goes on from the last entry, whatever the new leader's own clock shows, and never back", () => {
     const all = cluster([1, 2, 3], { settings });
     const [one, two] = [member(all, 1), member(all, 2)];
     ask(one, all, openSession());
@@ -256,14 +287,18 @@ describe('expiry (diss. §6.3)', () => {
   });
 });
 
-test('a deposed leader can\'t say what becomes of an operation in a session either', () => {
-  const node = serving().request(3, inSession(2, 1, append('a'))).receive(2, mismatched(5, 1, 0));
+test("a deposed leader can't say what becomes of an operation in a session either", () => {
+  const node = serving()
+    .request(3, inSession(2, 1, append('a')))
+    .receive(2, mismatched(5, 1, 0));
   expect(answerTo(node, 3)).toEqual({ type: 'unknown' });
 });
 
 test.each([null, { type: 'configuration', voters: [1], oldVoters: null, learners: [] } as const])(
-  'nobody can ask for what only leaders write: %j', (command) => {
+  'nobody can ask for what only leaders write: %j',
+  (command) => {
     const node = ready({}).request(7, command);
     expect(answerTo(node, 7)).toMatchObject({ type: 'fail' });
     expect(node.state.log.lastIndex).toBe(1);
-  });
+  },
+);

@@ -51,12 +51,16 @@ describe('a leader commits (§5.3)', () => {
 
 describe('entries of earlier terms (§5.4.2, Fig. 8)', () => {
   test('(c): a majority holds an entry of an earlier term, and it is not committed', () => {
-    const node = leader({ nodes, log: [1, 2], term: 4 }).receive(2, matched(4, 2)).receive(3, matched(4, 2));
+    const node = leader({ nodes, log: [1, 2], term: 4 })
+      .receive(2, matched(4, 2))
+      .receive(3, matched(4, 2));
     expect(node.state.commitIndex).toBe(0);
   });
 
-  test('(e): it is committed with the first entry of the leader\'s own term', () => {
-    const node = leader({ nodes, log: [1, 2], term: 4 }).receive(2, matched(4, 2)).receive(3, matched(4, 2));
+  test("(e): it is committed with the first entry of the leader's own term", () => {
+    const node = leader({ nodes, log: [1, 2], term: 4 })
+      .receive(2, matched(4, 2))
+      .receive(3, matched(4, 2));
     node.receive(2, matched(4, 3)).receive(3, matched(4, 3));
     expect(node.state.commitIndex).toBe(3);
   });
@@ -69,9 +73,11 @@ describe('entries of earlier terms (§5.4.2, Fig. 8)', () => {
   });
 });
 
-describe('the leader\'s own disk (dissertation §10.2.1)', () => {
+describe("the leader's own disk (dissertation §10.2.1)", () => {
   function slowLeader(): TestNode {
-    const node = leader({ settings: { noOp: false } }).receive(2, matched(1, 0)).receive(3, matched(1, 0));
+    const node = leader({ settings: { noOp: false } })
+      .receive(2, matched(1, 0))
+      .receive(3, matched(1, 0));
     node.slowDisk = true;
     return node.request(7, put);
   }

@@ -47,7 +47,9 @@ describe('taking a snapshot (§7)', () => {
   });
 
   test('it holds "the latest configuration in the log as of last included index", not one that is not committed', () => {
-    const node = working(of([1, 2, 3])).request(4, { type: 'addVoter', node: 4 }).request(9, takeSnapshot());
+    const node = working(of([1, 2, 3]))
+      .request(4, { type: 'addVoter', node: 4 })
+      .request(9, takeSnapshot());
     const held = (): unknown => node.state.snapshot?.configuration.voters;
     expect([held(), node.state.snapshot?.configurationIndex]).toEqual([[1, 2, 3], 0]);
     node.receive(2, matched(1, 5)).receive(3, matched(1, 5)).request(10, takeSnapshot());
@@ -56,7 +58,9 @@ describe('taking a snapshot (§7)', () => {
   });
 
   test('the configuration in it is in force after a restart', () => {
-    const node = working(of([1, 2, 3])).request(4, { type: 'removeNode', node: 3 }).receive(2, matched(1, 5));
+    const node = working(of([1, 2, 3]))
+      .request(4, { type: 'removeNode', node: 3 })
+      .receive(2, matched(1, 5));
     node.request(9, takeSnapshot()).crash();
     expect(node.state.adopted).toMatchObject({ index: 5, configuration: { voters: [1, 2] } });
   });
@@ -80,22 +84,26 @@ describe('the disk (§7, diss. §5.1)', () => {
     expect(node.sync().state.snapshot?.index).toBe(4);
   });
 
-  test.each([['before the snapshot is durable', 0, 0], ['between snapshot and checkpoint', 1, 4], ['after both', 2, 4]])(
-    'a crash %s loses nothing, and nothing is applied twice', (_, writes, applied) => {
-      const node = working();
-      node.slowDisk = true;
-      node.request(9, takeSnapshot()).sync(writes);
-      node.crash();
-      const { commitIndex, lastApplied, log } = node.state;
-      expect([commitIndex, lastApplied, log.baseIndex]).toEqual([applied, applied, applied]);
-      expect(log.lastIndex).toBe(4);
-      node.receive(2, appendEntries({ term: 2, prevLogIndex: 4, prevLogTerm: 1, leaderCommit: 4 }));
-      expect(node.state.machine.read('x')).toBe('123');
-    });
+  test.each([
+    ['before the snapshot is durable', 0, 0],
+    ['between snapshot and checkpoint', 1, 4],
+    ['after both', 2, 4],
+  ])('a crash %s loses nothing, and nothing is applied twice', (_, writes, applied) => {
+    const node = working();
+    node.slowDisk = true;
+    node.request(9, takeSnapshot()).sync(writes);
+    node.crash();
+    const { commitIndex, lastApplied, log } = node.state;
+    expect([commitIndex, lastApplied, log.baseIndex]).toEqual([applied, applied, applied]);
+    expect(log.lastIndex).toBe(4);
+    node.receive(2, appendEntries({ term: 2, prevLogIndex: 4, prevLogTerm: 1, leaderCommit: 4 }));
+    expect(node.state.machine.read('x')).toBe('123');
+  });
 
   test('with the rule broken that tells what is applied, a crash between the two applies it twice', () => {
     const journal: readonly JournalRecord[] = [
-      { type: 'hardState', term: 1, votedFor: null }, { type: 'append', index: 1, entry: entry(1, append('1')) },
+      { type: 'hardState', term: 1, votedFor: null },
+      { type: 'append', index: 1, entry: entry(1, append('1')) },
       { type: 'snapshot', snapshot: snapshotOf(1, 1, [slot('x', '1')]) },
     ];
     const values = [rules, { ...rules, appliedAtBoot: () => 0 }].map((played) => {
@@ -109,7 +117,13 @@ describe('the disk (§7, diss. §5.1)', () => {
   test('the checkpoint holds all that the disk needs: term, vote, snapshot, and the log behind it', () => {
     const node = working().request(4, append('4')).request(9, takeSnapshot());
     const before = structuredClone(node.journal.at(-1));
-    expect(before).toMatchObject({ type: 'checkpoint', term: 1, votedFor: 1, snapshot: { index: 4 }, entries: [{ term: 1 }] });
+    expect(before).toMatchObject({
+      type: 'checkpoint',
+      term: 1,
+      votedFor: 1,
+      snapshot: { index: 4 },
+      entries: [{ term: 1 }],
+    });
     node.crash();
     expect(node.state).toMatchObject({ currentTerm: 1, votedFor: 1, commitIndex: 4, log: { lastIndex: 5 } });
     expect(node.state.machine.read('x')).toBe('123');

@@ -10,7 +10,11 @@ const denied = (term: number): Message => ({ type: 'requestVoteReply', term, vot
 
 describe('terms (§5.1)', () => {
   const newer: Message[] = [
-    requestVote({ term: 5 }), denied(5), appendEntries({ term: 5 }), mismatched(5, 3, 1), matched(5, 3),
+    requestVote({ term: 5 }),
+    denied(5),
+    appendEntries({ term: 5 }),
+    mismatched(5, 3, 1),
+    matched(5, 3),
   ];
 
   test.each(newer)('a follower takes a higher term from a $type', (message) => {
@@ -39,7 +43,10 @@ describe('terms (§5.1)', () => {
   test('nothing is said under a new term before that term is durable', () => {
     const node = new TestNode({ term: 2 });
     node.slowDisk = true;
-    node.receive(2, denied(5)).receive(2, requestVote({ term: 4 })).receive(2, appendEntries({ term: 4 }));
+    node
+      .receive(2, denied(5))
+      .receive(2, requestVote({ term: 4 }))
+      .receive(2, appendEntries({ term: 4 }));
     expect(node.take()).toEqual([]);
     node.sync();
     expect(node.take().map((sent) => sent.message.term)).toEqual([5, 5]);
@@ -239,7 +246,10 @@ describe('candidates (§5.2)', () => {
   });
 
   test('a vote that arrives after the candidate has given up does not count', () => {
-    const node = new TestNode().fire('election').receive(3, appendEntries({ leader: 3 })).receive(2, granted(1));
+    const node = new TestNode()
+      .fire('election')
+      .receive(3, appendEntries({ leader: 3 }))
+      .receive(2, granted(1));
     expect(node.state.role).toBe('follower');
   });
 
@@ -287,7 +297,10 @@ describe('leaders (§5.2)', () => {
     node.take();
     node.receive(2, granted(1));
     const message = appendEntries({ leader: 1, round: 1 });
-    expect(node.take()).toEqual([{ to: 2, message }, { to: 3, message }]);
+    expect(node.take()).toEqual([
+      { to: 2, message },
+      { to: 3, message },
+    ]);
     expect(node.state.leader).toBe(1);
   });
 

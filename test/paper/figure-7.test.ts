@@ -31,7 +31,7 @@ test.each([1, 3, 64])('all seven logs become equal, with batches of %i', (maxBat
   for (const node of others) expect(node.state.machine.stateHash).toBe(first.state.machine.stateHash);
 });
 
-test.each(followers)('follower %s ends with the leader\'s log on its disk too', (_, log) => {
+test.each(followers)("follower %s ends with the leader's log on its disk too", (_, log) => {
   const first = leader({ nodes: [1, 2, 3], log: leaderLog, term: 8 });
   const follower = new TestNode({ nodes: [1, 2, 3], id: 2, log, term: 7 });
   first.fire('heartbeat');

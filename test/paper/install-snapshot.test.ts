@@ -3,24 +3,41 @@
 import { describe, expect, test } from 'vitest';
 import { takeSnapshot } from '../../src/debug/scenario/commands.ts';
 import {
-  append, ask, beat, chunk, cluster, configuration, entry, five, holding, member, put, ready, received, slot,
-  snapshotOf, taken, working,
+  append,
+  ask,
+  beat,
+  chunk,
+  cluster,
+  configuration,
+  entry,
+  five,
+  holding,
+  member,
+  put,
+  ready,
+  received,
+  slot,
+  snapshotOf,
+  taken,
+  working,
 } from '../support/raft-cluster.ts';
-import {
-  appendEntries, deliverAll, leader, matched, mismatched, requestVote, TestNode,
-} from '../support/raft-node.ts';
+import { appendEntries, deliverAll, leader, matched, mismatched, requestVote, TestNode } from '../support/raft-node.ts';
 
 describe('who needs a snapshot (§7)', () => {
   test('a follower whose next entry the leader has "already discarded" gets one', () => {
     const node = working().request(9, takeSnapshot()).fire('heartbeat');
     node.take();
     node.receive(3, mismatched(1, 4, 2));
-    expect(taken(node, 'installSnapshot')).toMatchObject([{ to: 3, message: { header: { index: 4, term: 1 }, offset: 0 } }]);
+    expect(taken(node, 'installSnapshot')).toMatchObject([
+      { to: 3, message: { header: { index: 4, term: 1 }, offset: 0 } },
+    ]);
     expect(node.progress(3).mode).toBe('snapshot');
   });
 
   test('one that lacks only what is behind the snapshot gets entries: the term of the last one dropped is known', () => {
-    const node = leader({ log: [1, 1] }).receive(2, matched(2, 3)).request(9, takeSnapshot());
+    const node = leader({ log: [1, 1] })
+      .receive(2, matched(2, 3))
+      .request(9, takeSnapshot());
     node.request(4, put(1)).take();
     node.receive(3, matched(2, 3));
     expect(taken(node, 'appendEntries')).toMatchObject([{ to: 3, message: { prevLogIndex: 3, prevLogTerm: 2 } }]);
@@ -28,7 +45,10 @@ describe('who needs a snapshot (§7)', () => {
   });
 
   test('meanwhile it gets heartbeats without entries, and its rejections of them lead to nothing', () => {
-    const node = working().request(9, takeSnapshot()).request(4, append('4')).receive(3, mismatched(1, 4, 2));
+    const node = working()
+      .request(9, takeSnapshot())
+      .request(4, append('4'))
+      .receive(3, mismatched(1, 4, 2));
     node.take();
     node.fire('heartbeat');
     const sent = node.take().filter(({ to }) => to === 3);
@@ -43,7 +63,13 @@ describe('InstallSnapshot (Fig. 13)', () => {
 
   test('1: a stale leader is refused, and learns the term', () => {
     const node = new TestNode({ term: 3 }).receive(2, chunk(snapshot));
-    expect(node.takeOne()).toMatchObject({ type: 'installSnapshotReply', term: 3, received: 0, matchIndex: 0, round: 0 });
+    expect(node.takeOne()).toMatchObject({
+      type: 'installSnapshotReply',
+      term: 3,
+      received: 0,
+      matchIndex: 0,
+      round: 0,
+    });
     expect(node.state.snapshot).toBeNull();
   });
 
@@ -62,7 +88,8 @@ describe('InstallSnapshot (Fig. 13)', () => {
       return node.takeOne();
     });
     expect(answers).toMatchObject([
-      { offset: 0, received: 1, matchIndex: 0 }, { offset: 1, received: 2, matchIndex: 0 },
+      { offset: 0, received: 1, matchIndex: 0 },
+      { offset: 1, received: 2, matchIndex: 0 },
       { offset: 2, received: 3, matchIndex: 5 },
     ]);
     expect(node.state).toMatchObject({ snapshot, commitIndex: 5, lastApplied: 5, reception: null });
@@ -73,7 +100,9 @@ describe('InstallSnapshot (Fig. 13)', () => {
     const node = new TestNode();
     for (const offset of [1, 0, 0, 2, 1, 0, 1, 2]) node.receive(2, chunk(snapshot, offset, 1));
     expect(node.state.machine.stateHash).toBe(snapshot.stateHash);
-    expect(node.take().map(({ message }) => 'received' in message && message.received)).toEqual([0, 1, 1, 1, 2, 2, 2, 3]);
+    expect(node.take().map(({ message }) => 'received' in message && message.received)).toEqual([
+      0, 1, 1, 1, 2, 2, 2, 3,
+    ]);
   });
 
   test('5: a newer snapshot takes the place of one that is half there', () => {
@@ -204,7 +233,9 @@ describe('the sender (Fig. 13)', () => {
     const node = sending().request(4, append('4'));
     node.take();
     node.receive(3, received({ index: 4, offset: 2, received: 3, matchIndex: 4 }));
-    expect(taken(node, 'appendEntries')).toMatchObject([{ to: 3, message: { prevLogIndex: 4, entries: [{ term: 1 }] } }]);
+    expect(taken(node, 'appendEntries')).toMatchObject([
+      { to: 3, message: { prevLogIndex: 4, entries: [{ term: 1 }] } },
+    ]);
     expect(node.progress(3)).toMatchObject({ mode: 'replicate', matchIndex: 4, nextIndex: 6, transmission: null });
   });
 

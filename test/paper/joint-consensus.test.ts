@@ -6,7 +6,18 @@ import type { Configuration } from '../../src/consensus/log/configuration.ts';
 import type { Message } from '../../src/systems/raft/node/messages.ts';
 import { rules } from '../../src/systems/raft/node/rules.ts';
 import {
-  answerTo, ask, cluster, configuration, elect, entry, five, holding, member, of, put, ready,
+  answerTo,
+  ask,
+  cluster,
+  configuration,
+  elect,
+  entry,
+  five,
+  holding,
+  member,
+  of,
+  put,
+  ready,
 } from '../support/raft-cluster.ts';
 import { matched, mismatched, TestNode } from '../support/raft-node.ts';
 
@@ -39,7 +50,9 @@ test.each<[string, readonly number[]]>([
 });
 
 test('both majorities do', () => {
-  const node = ready(of([1, 2, 3])).request(7, changeVoters([3, 4, 5])).receive(3, matched(1, 2));
+  const node = ready(of([1, 2, 3]))
+    .request(7, changeVoters([3, 4, 5]))
+    .receive(3, matched(1, 2));
   expect(node.state.commitIndex).toBe(1);
   expect(node.receive(5, matched(1, 2)).state.commitIndex).toBe(2);
 });
@@ -58,8 +71,13 @@ test.each<[string, number, readonly number[], 'candidate' | 'leader']>([
 
 test('pre-votes are counted likewise (§9.6)', () => {
   const node = new TestNode({
-    nodes: five, id: 1, settings: { voters: [1, 2, 3], preVote: true },
-    journal: [{ type: 'hardState', term: 1, votedFor: null }, { type: 'append', index: 1, entry: entry(1, joint) }],
+    nodes: five,
+    id: 1,
+    settings: { voters: [1, 2, 3], preVote: true },
+    journal: [
+      { type: 'hardState', term: 1, votedFor: null },
+      { type: 'append', index: 1, entry: entry(1, joint) },
+    ],
   }).fire('election');
   const preVote = { type: 'requestPreVoteReply', term: 1, forTerm: 2, preVoteGranted: true } as const;
   expect(node.receive(2, preVote).receive(4, preVote).state.role).toBe('follower');
@@ -104,7 +122,7 @@ test('a leader that finds a joint one in its log brings the change to its end', 
   expect(node.state.log.entryAt(4)).toMatchObject({ term: 2, command: configuration([3, 4, 5]) });
 });
 
-test('a deposed leader can\'t say what becomes of the change', () => {
+test("a deposed leader can't say what becomes of the change", () => {
   const node = ready(of([1, 2, 3])).request(7, changeVoters([3, 4, 5]));
   node.receive(2, mismatched(9, 1, 0));
   expect(answerTo(node, 7)).toEqual({ type: 'unknown' });

@@ -5,10 +5,27 @@ import { transferLeadership } from '../../src/debug/scenario/commands.ts';
 import { clientMutants } from '../../src/systems/raft/mutants/client-mutants.ts';
 import { type RaftVariant, variantProtocol } from '../../src/systems/raft/mutants/raft-variant.ts';
 import {
-  answerTo, ask, beat, cluster, heard, member, put, read, refused, serving, taken,
+  answerTo,
+  ask,
+  beat,
+  cluster,
+  heard,
+  member,
+  put,
+  read,
+  refused,
+  serving,
+  taken,
 } from '../support/raft-cluster.ts';
 import {
-  appendEntries, deliverAll, leader, matched, type NodeOptions, requestPreVote, requestVote, TestNode,
+  appendEntries,
+  deliverAll,
+  leader,
+  matched,
+  type NodeOptions,
+  requestPreVote,
+  requestVote,
+  TestNode,
 } from '../support/raft-node.ts';
 
 const ok = (index: number, value: number | string | null = null) => ({ type: 'ok', result: { index, value } });
@@ -60,7 +77,9 @@ test('one answer of five is no lease', () => {
 });
 
 test('a new leader has none, be it elected a moment ago: those who voted have heard nobody', () => {
-  const node = leader({ log: [1, 1], term: 2, settings }).receive(2, matched(2, 3)).receive(3, matched(2, 3));
+  const node = leader({ log: [1, 1], term: 2, settings })
+    .receive(2, matched(2, 3))
+    .receive(3, matched(2, 3));
   expect(answerTo(node.request(7, read('lease')), 7)).toBeUndefined();
 });
 
@@ -163,15 +182,27 @@ describe('a leader that was superseded, and has not heard of it', () => {
   }
 
   test('while its lease is good nobody else is elected', () => {
-    expect([told(2, 149), told(3, 149)]).toEqual([[1, 1], [1, 1]]);
+    expect([told(2, 149), told(3, 149)]).toEqual([
+      [1, 1],
+      [1, 1],
+    ]);
   });
 
   test('once another is, it serves nothing', () => {
-    expect([told(2, 150), told(3, 150)]).toEqual([[undefined, 2], [undefined, 2]]);
+    expect([told(2, 150), told(3, 150)]).toEqual([
+      [undefined, 2],
+      [undefined, 2],
+    ]);
   });
 
   test('one that counts its lease from the answers serves what is old', () => {
-    expect(told(2, 150, clientMutants.find(({ id }) => id === 'lease-drift'))).toEqual([1, 2]);
+    expect(
+      told(
+        2,
+        150,
+        clientMutants.find(({ id }) => id === 'lease-drift'),
+      ),
+    ).toEqual([1, 2]);
   });
 
   test('so does one whose voters vote freely', () => {

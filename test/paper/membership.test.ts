@@ -8,11 +8,22 @@ import type { Configuration } from '../../src/consensus/log/configuration.ts';
 import type { Message } from '../../src/systems/raft/node/messages.ts';
 import { rules } from '../../src/systems/raft/node/rules.ts';
 import {
-  answerTo, ask, cluster, configuration, elect, entry, five, holding, member, of, put, ready, refused, taken,
+  answerTo,
+  ask,
+  cluster,
+  configuration,
+  elect,
+  entry,
+  five,
+  holding,
+  member,
+  of,
+  put,
+  ready,
+  refused,
+  taken,
 } from '../support/raft-cluster.ts';
-import {
-  appendEntries, deliverAll, leader, matched, mismatched, requestVote, TestNode,
-} from '../support/raft-node.ts';
+import { appendEntries, deliverAll, leader, matched, mismatched, requestVote, TestNode } from '../support/raft-node.ts';
 
 const granted = (term: number): Message => ({ type: 'requestVoteReply', term, voteGranted: true });
 const inForce = (node: TestNode): Configuration => node.state.adopted.configuration;
@@ -26,7 +37,9 @@ describe('which configuration a node uses (§6)', () => {
   });
 
   test('and counts by it: with four voters three must hold the entry', () => {
-    const node = ready(of([1, 2, 3])).request(7, addVoter(4)).receive(2, matched(1, 2));
+    const node = ready(of([1, 2, 3]))
+      .request(7, addVoter(4))
+      .receive(2, matched(1, 2));
     expect(node.state.commitIndex).toBe(1);
     expect(node.receive(4, matched(1, 2)).state.commitIndex).toBe(2);
   });
@@ -57,9 +70,14 @@ describe('which configuration a node uses (§6)', () => {
   });
 
   test('a broken rule that waits for the commit uses the old one', () => {
-    const broken = { ...rules, inForce: ({ configurations, commitIndex }: TestNode['state']) =>
-      configurations.findLast(({ index }) => index <= commitIndex) };
-    const node = ready({ ...of([1, 2, 3]), rules: broken }).request(7, addVoter(4)).receive(2, matched(1, 2));
+    const broken = {
+      ...rules,
+      inForce: ({ configurations, commitIndex }: TestNode['state']) =>
+        configurations.findLast(({ index }) => index <= commitIndex),
+    };
+    const node = ready({ ...of([1, 2, 3]), rules: broken })
+      .request(7, addVoter(4))
+      .receive(2, matched(1, 2));
     expect(node.state.commitIndex).toBe(2);
   });
 
@@ -74,7 +92,7 @@ describe('which configuration a node uses (§6)', () => {
 });
 
 describe('when a change may begin (§4.1)', () => {
-  test('not before an entry of the leader\'s own term has committed (erratum of 2015)', () => {
+  test("not before an entry of the leader's own term has committed (erratum of 2015)", () => {
     const node = leader({ ...of([1, 2, 3, 4]), log: [1, 1], term: 2 });
     node.receive(2, matched(2, 2)).receive(3, matched(2, 2)).request(7, addVoter(5));
     expect(answerTo(node, 7)).toEqual(refused('no-entry-of-this-term-committed'));
@@ -99,7 +117,9 @@ describe('when a change may begin (§4.1)', () => {
   });
 
   test('only at the leader', () => {
-    const node = holding(2).receive(1, appendEntries({ leader: 1 })).request(7, addVoter(4));
+    const node = holding(2)
+      .receive(1, appendEntries({ leader: 1 }))
+      .request(7, addVoter(4));
     expect(answerTo(node, 7)).toEqual({ type: 'redirect', to: 1 });
   });
 
@@ -138,17 +158,19 @@ describe('one voter more or less (§4.1)', () => {
   const sets = fc.uniqueArray(fc.integer({ min: 1, max: 5 }), { minLength: 1 });
 
   test('any majority of the old voters and any of the new ones share a voter', () => {
-    fc.assert(fc.property(sets, sets, fc.integer({ min: 1, max: 5 }), (voters, learners, node) => {
-      const others = learners.filter((learner) => !voters.includes(learner));
-      const old = { voters, oldVoters: null, learners: others };
-      for (const change of [addVoter(node), removeNode(node), promoteLearner(node), addLearner(node)]) {
-        if (rules.objectionTo(old, change) !== null) continue;
-        const { voters: next, oldVoters } = rules.changed(old, change);
-        expect(oldVoters).toBeNull();
-        const all = new Set([...voters, ...next]);
-        expect(rules.quorum(voters.length) + rules.quorum(next.length)).toBeGreaterThan(all.size);
-      }
-    }));
+    fc.assert(
+      fc.property(sets, sets, fc.integer({ min: 1, max: 5 }), (voters, learners, node) => {
+        const others = learners.filter((learner) => !voters.includes(learner));
+        const old = { voters, oldVoters: null, learners: others };
+        for (const change of [addVoter(node), removeNode(node), promoteLearner(node), addLearner(node)]) {
+          if (rules.objectionTo(old, change) !== null) continue;
+          const { voters: next, oldVoters } = rules.changed(old, change);
+          expect(oldVoters).toBeNull();
+          const all = new Set([...voters, ...next]);
+          expect(rules.quorum(voters.length) + rules.quorum(next.length)).toBeGreaterThan(all.size);
+        }
+      }),
+    );
   });
 
   test('a node that is added gets the whole log, and votes', () => {
@@ -181,7 +203,9 @@ describe('learners (§4.2.1)', () => {
   });
 
   test('do not count for commitment', () => {
-    const node = leader(of([1, 2, 3], [4, 5])).receive(4, matched(1, 1)).receive(5, matched(1, 1));
+    const node = leader(of([1, 2, 3], [4, 5]))
+      .receive(4, matched(1, 1))
+      .receive(5, matched(1, 1));
     expect(node.state.commitIndex).toBe(0);
     expect(node.receive(2, matched(1, 1)).state.commitIndex).toBe(1);
   });
@@ -227,19 +251,26 @@ describe('learners (§4.2.1)', () => {
 
 describe('removing the leader (§6, §4.2.2)', () => {
   test('it "manages a cluster that does not include itself", and does not count itself', () => {
-    const node = ready(of([1, 2, 3])).request(7, removeNode(1)).receive(2, matched(1, 2));
+    const node = ready(of([1, 2, 3]))
+      .request(7, removeNode(1))
+      .receive(2, matched(1, 2));
     expect(node.state).toMatchObject({ role: 'leader', commitIndex: 1 });
     expect(node.receive(3, matched(1, 2)).state.commitIndex).toBe(2);
   });
 
   test('it steps down once the change is committed, after it has answered, and has told the others', () => {
-    const node = ready(of([1, 2, 3])).request(7, removeNode(1)).receive(2, matched(1, 2));
+    const node = ready(of([1, 2, 3]))
+      .request(7, removeNode(1))
+      .receive(2, matched(1, 2));
     node.take();
     node.receive(3, matched(1, 2));
     expect(node.state).toMatchObject({ role: 'follower', leader: null, progress: [] });
     expect(answerTo(node, 7)).toMatchObject({ type: 'ok' });
     const told = taken(node, 'appendEntries').map(({ to, message }) => [to, message.leaderCommit]);
-    expect(told).toEqual([[2, 2], [3, 2]]);
+    expect(told).toEqual([
+      [2, 2],
+      [3, 2],
+    ]);
   });
 
   test('removed for good, it never stands again', () => {
@@ -291,5 +322,8 @@ test('two changes of different leaders: the bug of 2015, and the rule against it
     return [one, two].map(({ terms, state }) => terms.slice(0, state.commitIndex));
   };
   expect(split(false)).toEqual([[1, 1, 3], [1]]);
-  expect(split(true)).toEqual([[1, 1, 3], [1, 2, 2]]);
+  expect(split(true)).toEqual([
+    [1, 1, 3],
+    [1, 2, 2],
+  ]);
 });

@@ -2,7 +2,14 @@
 // sentence that a single node can keep or break; and what becomes of two whose terms differ.
 import { describe, expect, test } from 'vitest';
 import {
-  appendEntries, deliverAll, entries, leader, preVote, requestPreVote, requestVote, TestNode,
+  appendEntries,
+  deliverAll,
+  entries,
+  leader,
+  preVote,
+  requestPreVote,
+  requestVote,
+  TestNode,
 } from '../support/raft-node.ts';
 
 const settings = { preVote: true };
@@ -13,7 +20,10 @@ describe('who asks', () => {
     const node = new TestNode({ settings, log: [1, 2], votedFor: 3 }).fire('election');
     expect(node.state).toMatchObject({ role: 'follower', currentTerm: 2, votedFor: 3 });
     const request = requestPreVote({ term: 3, candidate: 1, lastLogIndex: 2, lastLogTerm: 2 });
-    expect(node.take()).toEqual([{ to: 2, message: request }, { to: 3, message: request }]);
+    expect(node.take()).toEqual([
+      { to: 2, message: request },
+      { to: 3, message: request },
+    ]);
   });
 
   test('asking writes nothing, and waits for no disk', () => {

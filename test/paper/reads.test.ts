@@ -5,7 +5,20 @@ import { changeVoters, removeNode } from '../../src/debug/scenario/commands.ts';
 import type { Message } from '../../src/systems/raft/node/messages.ts';
 import { rules } from '../../src/systems/raft/node/rules.ts';
 import {
-  answerTo, beat, chunk, cluster, heard, member, of, put, read, ready, refused, serving, slot, snapshotOf,
+  answerTo,
+  beat,
+  chunk,
+  cluster,
+  heard,
+  member,
+  of,
+  put,
+  read,
+  ready,
+  refused,
+  serving,
+  slot,
+  snapshotOf,
   taken,
 } from '../support/raft-cluster.ts';
 import { appendEntries, deliverAll, leader, matched, mismatched, TestNode } from '../support/raft-node.ts';
@@ -50,7 +63,9 @@ describe('ReadIndex (§6.4)', () => {
   });
 
   test('a leader that has been superseded does not answer with what it has', () => {
-    const node = serving().request(7, read('readIndex')).receive(2, mismatched(2, 2, 0));
+    const node = serving()
+      .request(7, read('readIndex'))
+      .receive(2, mismatched(2, 2, 0));
     expect(answerTo(node, 7)).toEqual(refused('no-longer-leader'));
   });
 
@@ -110,20 +125,27 @@ describe('ReadIndex (§6.4)', () => {
   });
 
   test('while joint, a quorum of both sets must answer', () => {
-    const node = ready(of([1, 2, 3])).request(6, changeVoters([3, 4, 5])).request(7, read('readIndex'));
+    const node = ready(of([1, 2, 3]))
+      .request(6, changeVoters([3, 4, 5]))
+      .request(7, read('readIndex'));
     expect(answerTo(node.receive(2, heard(node)).receive(4, heard(node)), 7)).toBeUndefined();
     expect(answerTo(node.receive(5, heard(node)), 7)).toEqual(ok(1));
   });
 
   test('a leader that removes itself does not count itself', () => {
-    const node = ready(of([1, 2, 3])).request(6, removeNode(1)).request(7, read('readIndex'));
+    const node = ready(of([1, 2, 3]))
+      .request(6, removeNode(1))
+      .request(7, read('readIndex'));
     expect(answerTo(node.receive(2, heard(node)), 7)).toBeUndefined();
     expect(answerTo(node.receive(3, heard(node)), 7)).toEqual(ok(1));
   });
 
   test('who does not lead says who does', () => {
     const node = new TestNode().receive(2, appendEntries()).request(7, read('readIndex')).request(8, read('lease'));
-    expect([answerTo(node, 7), answerTo(node, 8)]).toEqual([{ type: 'redirect', to: 2 }, { type: 'redirect', to: 2 }]);
+    expect([answerTo(node, 7), answerTo(node, 8)]).toEqual([
+      { type: 'redirect', to: 2 },
+      { type: 'redirect', to: 2 },
+    ]);
     expect(answerTo(new TestNode().request(7, read('readIndex')), 7)).toEqual({ type: 'redirect' });
   });
 });
@@ -134,8 +156,12 @@ describe('a follower (§6.4, at the end)', () => {
     return node.receive(2, appendEntries({ prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 1 }));
   };
   const ordinalOf = (node: TestNode): number => taken(node, 'readIndex')[0]?.message.ordinal ?? -1;
-  const readIndex = (ordinal: number, index: number, term = 1): Message =>
-    ({ type: 'readIndexReply', term, ordinal, readIndex: index });
+  const readIndex = (ordinal: number, index: number, term = 1): Message => ({
+    type: 'readIndexReply',
+    term,
+    ordinal,
+    readIndex: index,
+  });
 
   test('asks the leader for its read index, and serves the read once it has applied so much', () => {
     const node = following().request(7, read('follower'));

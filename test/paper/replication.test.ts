@@ -3,9 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { present } from '../../src/base/assert.ts';
 import type { AppendEntries } from '../../src/systems/raft/node/messages.ts';
 import { rules, type Rules } from '../../src/systems/raft/node/rules.ts';
-import {
-  appendEntries, entries, leader, matched, mismatched, type Sent, TestNode,
-} from '../support/raft-node.ts';
+import { appendEntries, entries, leader, matched, mismatched, type Sent, TestNode } from '../support/raft-node.ts';
 
 const put = { type: 'put', key: 'x', value: 1 } as const;
 
@@ -66,7 +64,7 @@ describe('receiving AppendEntries (Fig. 2)', () => {
     expect(node.takeOne()).toMatchObject({ success: true, matchIndex: 4 });
   });
 
-  test('5. the commit index follows the leader\'s', () => {
+  test("5. the commit index follows the leader's", () => {
     const node = new TestNode({ log: [1, 1, 1] });
     node.receive(2, appendEntries({ prevLogIndex: 3, prevLogTerm: 1, leaderCommit: 2 }));
     expect(node.state.commitIndex).toBe(2);
@@ -164,7 +162,7 @@ describe('leaders and clients (§5.3, §8)', () => {
     expect(node.terms).toEqual([]);
   });
 
-  test('a leader that is deposed can\'t say what becomes of the commands it took', () => {
+  test("a leader that is deposed can't say what becomes of the commands it took", () => {
     const node = leader().request(7, put).request(8, put);
     node.receive(2, appendEntries({ term: 2, prevLogIndex: 1, prevLogTerm: 1, leaderCommit: 1 }));
     expect(node.answers).toEqual([7, 8].map((request) => ({ request, answer: { type: 'unknown' } })));
@@ -179,14 +177,17 @@ describe('leaders and clients (§5.3, §8)', () => {
 
   test('a leader never overwrites or deletes entries in its own log', () => {
     const node = leader({ log: [1, 1, 1] });
-    node.receive(2, mismatched(2, 3, 1)).receive(3, mismatched(2, 3, 1)).request(7, put);
+    node
+      .receive(2, mismatched(2, 3, 1))
+      .receive(3, mismatched(2, 3, 1))
+      .request(7, put);
     expect(node.terms).toEqual([1, 1, 1, 2, 2]);
     expect(node.journal.some((record) => record.type === 'truncate')).toBe(false);
   });
 });
 
 describe('replication by the leader (§5.3)', () => {
-  test('nextIndex starts behind the leader\'s last entry, matchIndex at 0', () => {
+  test("nextIndex starts behind the leader's last entry, matchIndex at 0", () => {
     const node = leader({ log: [1, 1, 1], settings: { noOp: false } });
     expect(node.progress(2)).toMatchObject({ nextIndex: 4, matchIndex: 0 });
   });
@@ -197,7 +198,9 @@ describe('replication by the leader (§5.3)', () => {
   });
 
   test('a late acknowledgement takes nothing back', () => {
-    const node = leader({ log: [1, 1, 1] }).receive(2, matched(2, 4)).receive(2, matched(2, 3));
+    const node = leader({ log: [1, 1, 1] })
+      .receive(2, matched(2, 4))
+      .receive(2, matched(2, 3));
     expect(node.progress(2)).toMatchObject({ nextIndex: 5, matchIndex: 4 });
   });
 
@@ -231,7 +234,10 @@ describe('replication by the leader (§5.3)', () => {
   });
 
   test('a late mismatch never moves nextIndex to what has matched', () => {
-    const node = leader({ log: [1, 1, 1] }).receive(2, matched(2, 4)).request(7, put).request(8, put);
+    const node = leader({ log: [1, 1, 1] })
+      .receive(2, matched(2, 4))
+      .request(7, put)
+      .request(8, put);
     node.receive(2, mismatched(2, 6, 1));
     expect(node.progress(2)).toMatchObject({ nextIndex: 5, matchIndex: 4, mode: 'probe' });
   });
@@ -279,7 +285,11 @@ describe('replication by the leader (§5.3)', () => {
     const node = leader().receive(2, matched(1, 1));
     node.take();
     node.request(7, put).request(8, put).request(9, put);
-    expect(appendsTo(node, 2)).toEqual([[1, [1]], [2, [1]], [3, [1]]]);
+    expect(appendsTo(node, 2)).toEqual([
+      [1, [1]],
+      [2, [1]],
+      [3, [1]],
+    ]);
   });
 
   test('a lost append shows at the next heartbeat, and is sent again', () => {
@@ -307,7 +317,10 @@ describe('replication by the leader (§5.3)', () => {
     const node = leader({ settings: { maxBatchEntries: 1, maxInFlight: 2 } }).receive(2, matched(1, 1));
     node.take();
     node.request(7, put).request(8, put).request(9, put);
-    expect(appendsTo(node, 2)).toEqual([[1, [1]], [2, [1]]]);
+    expect(appendsTo(node, 2)).toEqual([
+      [1, [1]],
+      [2, [1]],
+    ]);
     node.receive(2, matched(1, 2));
     expect(appendsTo(node, 2)).toEqual([[3, [1]]]);
   });
@@ -333,7 +346,9 @@ describe('replication by the leader (§5.3)', () => {
   });
 
   test('followers that have come equally far are sent the same message', () => {
-    const node = leader({ settings: { noOp: false } }).request(7, put).fire('heartbeat');
+    const node = leader({ settings: { noOp: false } })
+      .request(7, put)
+      .fire('heartbeat');
     const sent = node.take();
     const first = present(appendsIn(sent, 2)[0], 'an append');
     expect(appendsIn(sent, 3)[0]).toBe(first);
@@ -346,7 +361,7 @@ describe('going back fast (§5.3)', () => {
     ['a short log: back to its end', [1, 1], [1, 1, 1, 1, 1], [5, 2]],
     ['an empty log', [], [1, 1, 1], [3, 0]],
     ['a term that the leader never saw: before it', [1, 2, 2, 2], [1, 3, 3, 3], [4, 1]],
-    ['a term that both saw: to the leader\'s end of it', [1, 2, 2, 2, 2], [1, 2, 2, 3, 3], [5, 3]],
+    ["a term that both saw: to the leader's end of it", [1, 2, 2, 2, 2], [1, 2, 2, 3, 3], [5, 3]],
     ['two strange terms: one step for each', [1, 2, 2, 3, 3], [1, 4, 4, 4, 4], [5, 3, 1]],
   ])('%s', (_, followerLog, leaderLog, expected) => {
     const node = leader({ log: leaderLog, term: 9, settings: { noOp: false } });

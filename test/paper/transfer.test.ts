@@ -5,7 +5,12 @@ import type { TimeoutNow } from '../../src/systems/raft/node/messages.ts';
 import { answerTo, ask, cluster, five, member, of, put, ready, refused, taken } from '../support/raft-cluster.ts';
 import { appendEntries, deliverAll, leader, matched, mismatched, TestNode } from '../support/raft-node.ts';
 
-const timeoutNow = (fields: Partial<TimeoutNow> = {}): TimeoutNow => ({ type: 'timeoutNow', term: 1, leader: 2, ...fields });
+const timeoutNow = (fields: Partial<TimeoutNow> = {}): TimeoutNow => ({
+  type: 'timeoutNow',
+  term: 1,
+  leader: 2,
+  ...fields,
+});
 
 describe('the leader', () => {
   test('asks a target that holds its whole log to stand, at once', () => {
@@ -22,14 +27,20 @@ describe('the leader', () => {
   });
 
   test('"stops accepting new client requests" and changes meanwhile', () => {
-    const node = ready(of([1, 2, 3])).request(6, put(1)).request(7, transferLeadership(2));
+    const node = ready(of([1, 2, 3]))
+      .request(6, put(1))
+      .request(7, transferLeadership(2));
     node.request(8, put(2)).request(9, { type: 'addVoter', node: 4 }).request(10, transferLeadership(3));
     for (const request of [8, 9, 10]) expect(answerTo(node, request)).toEqual(refused('transfer-in-progress'));
     expect(node.state.log.lastIndex).toBe(2);
   });
 
   test('asks only once', () => {
-    const node = ready({}).request(7, transferLeadership(2)).receive(2, matched(1, 1)).fire('heartbeat').receive(2, matched(1, 1));
+    const node = ready({})
+      .request(7, transferLeadership(2))
+      .receive(2, matched(1, 1))
+      .fire('heartbeat')
+      .receive(2, matched(1, 1));
     expect(taken(node, 'timeoutNow')).toHaveLength(1);
   });
 
@@ -59,7 +70,10 @@ describe('the leader', () => {
 });
 
 describe('a deposed leader answers', () => {
-  const handing = (): TestNode => ready({}).request(7, transferLeadership(2)).receive(2, mismatched(2, 1, 0));
+  const handing = (): TestNode =>
+    ready({})
+      .request(7, transferLeadership(2))
+      .receive(2, mismatched(2, 1, 0));
 
   test('not before it knows who leads', () => {
     expect(handing().state).toMatchObject({ role: 'follower', currentTerm: 2 });
@@ -93,16 +107,22 @@ describe('the target', () => {
   test('"starts a new election immediately", without a pre-vote', () => {
     const node = new TestNode({ term: 1, settings: { preVote: true } }).receive(2, timeoutNow());
     expect(node.state).toMatchObject({ role: 'candidate', currentTerm: 2, votedFor: 1 });
-    expect(node.take().map(({ message }) => message)).toMatchObject([{ type: 'requestVote', transfer: true }, { type: 'requestVote' }]);
+    expect(node.take().map(({ message }) => message)).toMatchObject([
+      { type: 'requestVote', transfer: true },
+      { type: 'requestVote' },
+    ]);
   });
 
-  test('a candidacy of its own does not bear the leader\'s leave', () => {
+  test("a candidacy of its own does not bear the leader's leave", () => {
     const node = new TestNode({ term: 1 }).fire('election');
     expect(taken(node, 'requestVote').map(({ message }) => message.transfer)).toEqual([false, false]);
   });
 
   test('does not if the term is over', () => {
-    expect(new TestNode({ term: 3 }).receive(2, timeoutNow()).state).toMatchObject({ role: 'follower', currentTerm: 3 });
+    expect(new TestNode({ term: 3 }).receive(2, timeoutNow()).state).toMatchObject({
+      role: 'follower',
+      currentTerm: 3,
+    });
   });
 
   test('does not if it is no voter, or leads', () => {

@@ -4,18 +4,34 @@ import { describe, expect, test } from 'vitest';
 import type { CheckerClass, Violation } from '../../src/facts/checker.ts';
 import { figuresOf, firstOf, reaches, type Trial } from '../../src/run/kills.ts';
 
-const kill = (seeds: number | null, by = 'log-matching') => (seeds === null ? null : { seeds, events: 10 * seeds, seed: seeds, by });
-const trial = (outcome: number | null, by?: string): Trial => ({ rule: kill(1, 'one-vote'), outcome: kill(outcome, by), client: null });
+const kill = (seeds: number | null, by = 'log-matching') =>
+  seeds === null ? null : { seeds, events: 10 * seeds, seed: seeds, by };
+const trial = (outcome: number | null, by?: string): Trial => ({
+  rule: kill(1, 'one-vote'),
+  outcome: kill(outcome, by),
+  client: null,
+});
 
 function violation(name: CheckerClass): Violation {
-  return { checker: name, class: name, clause: 'c', signature: `${name}/c`, message: '', source: '', node: null, event: 1, timeUs: 1 };
+  return {
+    checker: name,
+    class: name,
+    clause: 'c',
+    signature: `${name}/c`,
+    message: '',
+    source: '',
+    node: null,
+    event: 1,
+    timeUs: 1,
+  };
 }
 
 describe('the figures of a mutant', () => {
   test('are the median, its interval of confidence and the maximum over its trials, and who was first most often', () => {
     const figures = figuresOf([trial(9, 'a'), trial(3, 'b'), trial(100, 'b'), trial(1, 'a'), trial(7, 'b')]);
     expect(figures).toMatchObject({
-      killed: true, by: 'b',
+      killed: true,
+      by: 'b',
       outcome: { by: 'b', seedsToKill: { median: 7, low: 1, high: 100, max: 100, trials: 5, kills: 5 } },
       rule: { by: 'one-vote', seedsToKill: { median: 1, kills: 5 } },
       client: { by: null, seedsToKill: { median: null, low: null, max: null, trials: 5, kills: 0 } },

@@ -27,12 +27,15 @@ describe('the interval of confidence of a median', () => {
     expect(confidenceInterval(5)).toEqual({ low: 1, high: 5, confidence: 0.937 });
   });
 
-  test.prop([fc.integer({ min: 1, max: 14 })])('holds as often as it says, counted out; the next narrower one holds less than 95 % of the time', (count) => {
-    const { low, high, confidence } = confidenceInterval(count);
-    expect(high).toBe(count + 1 - low);
-    expect(confidence).toBe(Math.floor(1000 * share(count, low) + 1e-9) / 1000);
-    if (low < Math.ceil(count / 2)) expect(share(count, low + 1)).toBeLessThan(0.95);
-  });
+  test.prop([fc.integer({ min: 1, max: 14 })])(
+    'holds as often as it says, counted out; the next narrower one holds less than 95 % of the time',
+    (count) => {
+      const { low, high, confidence } = confidenceInterval(count);
+      expect(high).toBe(count + 1 - low);
+      expect(confidence).toBe(Math.floor(1000 * share(count, low) + 1e-9) / 1000);
+      if (low < Math.ceil(count / 2)) expect(share(count, low + 1)).toBeLessThan(0.95);
+    },
+  );
 
   test('has an answer for many values', () => {
     const { low, high, confidence } = confidenceInterval(1000);

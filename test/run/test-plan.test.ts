@@ -36,9 +36,13 @@ describe('a Plan in a test', () => {
 
   test('needs a system of its name, and names what is not there', () => {
     const foreign = drawPlan(counter, present(counter.profiles[0], 'there is one'), 1, {});
-    expect(() => runPlan(foreign)).toThrow('no system of this name is registered; give your own (`{ system }`): counter');
+    expect(() => runPlan(foreign)).toThrow(
+      'no system of this name is registered; give your own (`{ system }`): counter',
+    );
     expect(runPlan(foreign, { system: counter }).ok).toBe(true);
-    expect(() => runPlan(drawn, { system: counter })).toThrow('the Plan is one of another system: its own, the one given: raft, counter');
+    expect(() => runPlan(drawn, { system: counter })).toThrow(
+      'the Plan is one of another system: its own, the one given: raft, counter',
+    );
     expect(() => runPlan(drawn, { mutant: 'votes' })).toThrow('raft has no mutant: votes');
   });
 });

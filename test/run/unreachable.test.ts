@@ -7,13 +7,24 @@ import { raftMutants } from '../../src/systems/raft/raft-mutants.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 import type { Profile } from '../../src/system-interface/system.ts';
 
-const profile: Profile = { name: 'p', description: '', sizes: [3, 5], faults: ['crash'], always: ['loss'], features: ['reads'], chaos: [1, 2] };
+const profile: Profile = {
+  name: 'p',
+  description: '',
+  sizes: [3, 5],
+  faults: ['crash'],
+  always: ['loss'],
+  features: ['reads'],
+  chaos: [1, 2],
+};
 
 describe('a mutant that needs what a profile has not', () => {
   test('can not show there, and it is said why', () => {
-    expect(whyUnreachable({ faults: ['partition', 'drift'] }, profile)).toBe('it needs partition or drift, which the profile p does not include');
-    expect(whyUnreachable({ features: ['reads', 'leases', 'transfer'] }, profile))
-      .toBe('it needs leases and transfer, which the profile p does not use');
+    expect(whyUnreachable({ faults: ['partition', 'drift'] }, profile)).toBe(
+      'it needs partition or drift, which the profile p does not include',
+    );
+    expect(whyUnreachable({ features: ['reads', 'leases', 'transfer'] }, profile)).toBe(
+      'it needs leases and transfer, which the profile p does not use',
+    );
     expect(whyUnreachable({ sizes: [4, 6] }, profile)).toBe('it needs 4 or 6 nodes, but the profile p has 3 or 5');
     expect(whyUnreachable({ sizes: [4, 6] }, profile, 5)).toBe('it needs 4 or 6 nodes, but there are 5');
   });
@@ -28,7 +39,7 @@ describe('a mutant that needs what a profile has not', () => {
 
 describe('the mutants of Raft', () => {
   test('each can show in its own profile, which there is', () => {
-    for (const { id, profile: name, needs } of [...raftMutants, ...raftSystem.controls ?? []]) {
+    for (const { id, profile: name, needs } of [...raftMutants, ...(raftSystem.controls ?? [])]) {
       const own = raftProfiles.find((known) => known.name === (name ?? 'default'));
       expect(own, `${id}: ${name ?? ''}`).toBeDefined();
       if (own !== undefined) expect(whyUnreachable(needs, own), id).toBeNull();

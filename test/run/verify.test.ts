@@ -18,7 +18,9 @@ function drawn(system: System, seed: number): Case {
 }
 
 /** The register, with something about its `nth` step, of all steps that were ever taken. */
-function withStep(change: (steps: number, effects: ReturnType<Protocol['step']>) => ReturnType<Protocol['step']>): System {
+function withStep(
+  change: (steps: number, effects: ReturnType<Protocol['step']>) => ReturnType<Protocol['step']>,
+): System {
   let steps = 0;
   const { protocol } = registerSystem;
   const step: Protocol['step'] = (state, event) => change(++steps, protocol.step(state, event));
@@ -38,10 +40,13 @@ describe('verify', () => {
   test('names the first event that differs, with what happened there in either run', () => {
     const testCase = drawn(registerSystem, 5);
     const stepsOfOneRun = { count: 0 };
-    run(testCase, withStep((steps, effects) => {
-      stepsOfOneRun.count = steps;
-      return effects;
-    }));
+    run(
+      testCase,
+      withStep((steps, effects) => {
+        stepsOfOneRun.count = steps;
+        return effects;
+      }),
+    );
     const strange = stepsOfOneRun.count + 20;
     const timer = { type: 'setTimer', timer: 'resend', minUs: 1, maxUs: 1 } as const;
     const leaky = withStep((steps, effects) => (steps === strange ? [...effects, timer] : effects));
@@ -83,7 +88,12 @@ describe('the state at an event', () => {
     expect(late.states().map(({ node }) => node)).toEqual(nodes);
     expect(late.states().every(({ since }) => since > 0 && since <= 400)).toBe(true);
     expect(late.states()).not.toEqual(end.states());
-    expect(end.states().flatMap(({ lines }) => lines).join('\n')).toMatch(/leader/);
+    expect(
+      end
+        .states()
+        .flatMap(({ lines }) => lines)
+        .join('\n'),
+    ).toMatch(/leader/);
   });
 
   test('says that a node is down', () => {

@@ -16,7 +16,11 @@ export class TestMachine implements Machine {
   nowNs = 0;
   private state: number;
 
-  constructor({ seed = 1, args = [], environment = {} }: { seed?: number; args?: readonly string[]; environment?: Readonly<Record<string, string>> } = {}) {
+  constructor({
+    seed = 1,
+    args = [],
+    environment = {},
+  }: { seed?: number; args?: readonly string[]; environment?: Readonly<Record<string, string>> } = {}) {
     this.state = seed;
     this.args = args;
     this.environment = environment;
@@ -63,7 +67,11 @@ export function runFor(process: Process, machine: TestMachine, milliseconds: num
 }
 
 /** Runs a program that ends by itself. */
-export function completed(program: Program, machine: TestMachine, input = ''): { readonly exitCode: number | null; readonly output: string; readonly errors: string } {
+export function completed(
+  program: Program,
+  machine: TestMachine,
+  input = '',
+): { readonly exitCode: number | null; readonly output: string; readonly errors: string } {
   const process = program.start(machine);
   if (input !== '') process.read(encoder.encode(input));
   process.read(null);

@@ -15,7 +15,12 @@ test('under Node 24 every seed runs as its golden digest says', (context) => {
   const installed = script('scripts/node24.mjs');
   if (installed.code !== 0) context.skip(`Node 24 can't be had here: ${installed.said}`);
   expect(script('scripts/node24.mjs', '--version').said).toMatch(/^v24\./);
-  const { code, said } = script('scripts/node24.mjs', 'node_modules/vitest/vitest.mjs', 'run', 'test/determinism/golden');
+  const { code, said } = script(
+    'scripts/node24.mjs',
+    'node_modules/vitest/vitest.mjs',
+    'run',
+    'test/determinism/golden',
+  );
   expect(said).toMatch(/Test Files +2 passed/);
   expect(code, said).toBe(0);
 });

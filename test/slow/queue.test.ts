@@ -22,7 +22,9 @@ describe.runIf(hasRedis)('a campaign over a queue', async () => {
     const { url } = await startRedis();
     const begin = (): ChildProcess => start('worker', '--queue', url, '--jobs', '1');
     const workers = [begin(), begin()];
-    onTestFinished(async () => { await Promise.all(workers.map(killed)); });
+    onTestFinished(async () => {
+      await Promise.all(workers.map(killed));
+    });
     for (let round = 0; round < ROUNDS; round++) {
       const out = folder();
       const moments = [0, 1, 2].map(() => 500 + Math.floor(Math.random() * longestMs));

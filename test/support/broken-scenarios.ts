@@ -20,12 +20,23 @@ export interface BrokenRun {
 
 /** The runs in which a scenario violates a rule under one of these mutants; without an argument, under any mutant that it names. */
 export async function brokenRuns(mutants?: readonly string[]): Promise<readonly BrokenRun[]> {
-  const files = readdirSync(fileURLToPath(folder)).filter((file) => file.endsWith('.ts')).sort();
+  const files = readdirSync(fileURLToPath(folder))
+    .filter((file) => file.endsWith('.ts'))
+    .sort();
   const scenarios = await Promise.all(files.map(load));
-  return scenarios.flatMap(({ name, scenario }) => Object.keys(scenario.brokenBy ?? {})
-    .filter((mutant) => mutants?.includes(mutant) !== false)
-    .flatMap((mutant) => playScenario(scenario, { mutant }).clusters.filter(({ violations }) => violations.length > 0)
-      .map((cluster) => ({ name: [name, mutant, cluster.name].filter((word) => word !== '').join(' '), mutant, cluster }))));
+  return scenarios.flatMap(({ name, scenario }) =>
+    Object.keys(scenario.brokenBy ?? {})
+      .filter((mutant) => mutants?.includes(mutant) !== false)
+      .flatMap((mutant) =>
+        playScenario(scenario, { mutant })
+          .clusters.filter(({ violations }) => violations.length > 0)
+          .map((cluster) => ({
+            name: [name, mutant, cluster.name].filter((word) => word !== '').join(' '),
+            mutant,
+            cluster,
+          })),
+      ),
+  );
 }
 
 /** Tests that the script of each run is the same run, and passes without the mutant. */
@@ -60,6 +71,6 @@ export function faultsOf(testCase: Case | undefined): readonly unknown[] {
 
 async function load(file: string): Promise<{ readonly name: string; readonly scenario: Scenario }> {
   const { href } = pathToFileURL(fileURLToPath(new URL(file, folder)));
-  const module: { readonly default: Scenario } = await import(href) as never;
+  const module: { readonly default: Scenario } = (await import(href)) as never;
   return { name: file.replace('.ts', ''), scenario: module.default };
 }

@@ -22,8 +22,9 @@ export function bruteForce(history: ValueHistory, model: ValueModel, level: Leve
 export function partsOf(history: ValueHistory, model: ValueModel): ValueHistory[] {
   const keys = [...new Set(history.operations.map(({ input }) => model.keyOf?.(input)))];
   return keys.map((key) => {
-    const numbers = [...history.operations.keys()]
-      .filter((number) => model.keyOf?.(at(history.operations, number).input) === key);
+    const numbers = [...history.operations.keys()].filter(
+      (number) => model.keyOf?.(at(history.operations, number).input) === key,
+    );
     return restrictedTo(numbers, history);
   });
 }
@@ -42,9 +43,9 @@ export function restrictedTo(numbers: readonly number[], history: ValueHistory):
 /** With the operations of these numbers never answered: the benefit of the doubt. */
 export function opened(numbers: readonly number[], history: ValueHistory): ValueHistory {
   return {
-    operations: history.operations.map((operation, number) => numbers.includes(number)
-      ? { ...operation, output: null, isOpen: true, answer: null }
-      : operation),
+    operations: history.operations.map((operation, number) =>
+      numbers.includes(number) ? { ...operation, output: null, isOpen: true, answer: null } : operation,
+    ),
     events: history.events.filter((event) => event >= 0 || !numbers.includes(~event)),
   };
 }
@@ -55,9 +56,13 @@ function isExplained(part: ValueHistory, model: ValueModel, level: Level): boole
   const numbers = [...operations.keys()].filter(isAsked);
   if (level === 'eventual' && !numbers.some((number) => isFinalRead(part, number))) return true;
   const before = numbers.map((later) =>
-    numbers.filter((earlier) => earlier !== later && mustStandBefore(part, level, earlier, later)));
-  return isOrderable(model, numbers.map((number) => at(operations, number)),
-    before.map((earlier) => earlier.map((number) => numbers.indexOf(number))));
+    numbers.filter((earlier) => earlier !== later && mustStandBefore(part, level, earlier, later)),
+  );
+  return isOrderable(
+    model,
+    numbers.map((number) => at(operations, number)),
+    before.map((earlier) => earlier.map((number) => numbers.indexOf(number))),
+  );
 }
 
 /**
@@ -65,7 +70,9 @@ function isExplained(part: ValueHistory, model: ValueModel, level: Level): boole
  * `before` it.
  */
 export function isOrderable(
-  model: ValueModel, operations: readonly ValueOperation[], before: readonly (readonly number[])[],
+  model: ValueModel,
+  operations: readonly ValueOperation[],
+  before: readonly (readonly number[])[],
 ): boolean {
   const failed = new Set<string>();
   const everyKey = new Map(operations.map(({ input }) => [input.key, model.initial]));
@@ -75,7 +82,8 @@ export function isOrderable(
     if (failed.has(position)) return false;
     const found = operations.some(({ input, output, isOpen }, number) => {
       const mayCome = at(before, number).every((earlier) => placed.has(earlier) || at(operations, earlier).isOpen);
-      if (placed.has(number) || !mayCome || [...placed].some((other) => at(before, other).includes(number))) return false;
+      if (placed.has(number) || !mayCome || [...placed].some((other) => at(before, other).includes(number)))
+        return false;
       const next = model.step(present(states.get(input.key), 'a key of the history'), input, output, isOpen);
       if (next === IMPOSSIBLE) return false;
       return goOn(new Set([...placed, number]), new Map([...states, [input.key, next]]));
@@ -93,14 +101,22 @@ function mustStandBefore(part: ValueHistory, level: Level, earlier: number, late
   if (one.isOpen) return false;
   const inProgramOrder = one.process === other.process && called(part, earlier) < called(part, later);
   switch (level) {
-    case 'sequential': return inProgramOrder;
-    case 'session': return inProgramOrder && (reads(one) || writes(one)) && (reads(other) || writes(other));
-    case 'monotonic-reads': return inProgramOrder && reads(one) && reads(other);
-    case 'monotonic-writes': return inProgramOrder && writes(one) && writes(other);
-    case 'read-your-writes': return inProgramOrder && writes(one) && reads(other);
-    case 'writes-follow-reads': return inProgramOrder && reads(one) && writes(other);
-    case 'eventual': return writes(one) && isFinalRead(part, later);
-    default: return unreachable(level);
+    case 'sequential':
+      return inProgramOrder;
+    case 'session':
+      return inProgramOrder && (reads(one) || writes(one)) && (reads(other) || writes(other));
+    case 'monotonic-reads':
+      return inProgramOrder && reads(one) && reads(other);
+    case 'monotonic-writes':
+      return inProgramOrder && writes(one) && writes(other);
+    case 'read-your-writes':
+      return inProgramOrder && writes(one) && reads(other);
+    case 'writes-follow-reads':
+      return inProgramOrder && reads(one) && writes(other);
+    case 'eventual':
+      return writes(one) && isFinalRead(part, later);
+    default:
+      return unreachable(level);
   }
 }
 

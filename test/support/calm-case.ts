@@ -32,7 +32,9 @@ export function calmCase(seed: number, { profile, mutant, keep }: CalmOptions): 
   return {
     ...drawn,
     plan: {
-      ...drawn.plan, nodes, workload: { ...workload, clients: 0 },
+      ...drawn.plan,
+      nodes,
+      workload: { ...workload, clients: 0 },
       faults: [...drawn.plan.faults, ...requests.slice(-MOST_REQUESTS)],
     },
     choices: { fallback: 'calm', overrides: Object.fromEntries(kept) },
@@ -42,7 +44,9 @@ export function calmCase(seed: number, { profile, mutant, keep }: CalmOptions): 
 function recorder(requests: Fault[], moment: Moment): Observer {
   const commands = new Map<string, Json>();
   return {
-    invoked: (client, operation, command) => { commands.set(`${client}/${operation}`, command as Json); },
+    invoked: (client, operation, command) => {
+      commands.set(`${client}/${operation}`, command as Json);
+    },
     attempted: (client, operation, _request, node) => {
       const command = commands.get(`${client}/${operation}`) ?? null;
       if (client > 0) requests.push({ at: moment.nowUs, type: 'request', node, command, client });
@@ -50,8 +54,11 @@ function recorder(requests: Fault[], moment: Moment): Observer {
   };
 }
 
-function runUntilHarm(testCase: Case, choices: SeededChoices | ReturnType<typeof recordedChoices>['choices'],
-  watcher: (moment: Moment) => Observer): Outcome {
+function runUntilHarm(
+  testCase: Case,
+  choices: SeededChoices | ReturnType<typeof recordedChoices>['choices'],
+  watcher: (moment: Moment) => Observer,
+): Outcome {
   const running = prepare(testCase, raftSystem, choices, [watcher]);
   const { simulator, inspection, protocol } = running;
   drive(simulator, protocol, Infinity, () => inspection.violations.some((violation) => violation.class !== 'rule'));

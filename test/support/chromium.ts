@@ -19,14 +19,19 @@ export async function launchChromium(executablePath: string): Promise<Browser> {
 /** All that a page should not do: what it said on the console, what it threw, what it asked the network for. */
 export function watchFor(page: Page): { readonly complaints: readonly string[] } {
   const complaints: string[] = [];
-  page.on('console', (message) => { complaints.push(`console ${message.type()}: ${message.text()}`); });
-  page.on('pageerror', (error) => { complaints.push(`thrown: ${error.message}`); });
+  page.on('console', (message) => {
+    complaints.push(`console ${message.type()}: ${message.text()}`);
+  });
+  page.on('pageerror', (error) => {
+    complaints.push(`thrown: ${error.message}`);
+  });
   page.on('dialog', (dialog) => {
     complaints.push(`dialog: ${dialog.message()}`);
     void dialog.dismiss();
   });
   page.on('request', (request) => {
-    if (!request.url().startsWith('file:') && !request.url().startsWith('blob:')) complaints.push(`request: ${request.url()}`);
+    if (!request.url().startsWith('file:') && !request.url().startsWith('blob:'))
+      complaints.push(`request: ${request.url()}`);
   });
   return { complaints };
 }

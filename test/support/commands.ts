@@ -11,9 +11,7 @@ export const operation: fc.Arbitrary<Operation> = fc.oneof(
   fc.record({ type: fc.constant('put' as const), key, value }),
   fc.record({ type: fc.constant('append' as const), key, value }),
   fc.record({ type: fc.constant('delete' as const), key }),
-  fc.record({
-    type: fc.constant('compareAndSet' as const), key, expected: fc.option(value, { nil: null }), value,
-  }),
+  fc.record({ type: fc.constant('compareAndSet' as const), key, expected: fc.option(value, { nil: null }), value }),
 );
 
 const node = fc.integer({ min: 1, max: 5 });
@@ -25,11 +23,16 @@ export const command: fc.Arbitrary<Command> = fc.oneof(
   operation,
   fc.record({ type: fc.constant('openSession' as const) }),
   fc.record({
-    type: fc.constant('inSession' as const), session, sequence: fc.constantFrom(1, 2, 3),
-    unanswered: fc.constantFrom(1, 2), operation,
+    type: fc.constant('inSession' as const),
+    session,
+    sequence: fc.constantFrom(1, 2, 3),
+    unanswered: fc.constantFrom(1, 2),
+    operation,
   }),
   fc.record({
-    type: fc.constant('configuration' as const), voters, oldVoters: fc.option(voters, { nil: null }),
+    type: fc.constant('configuration' as const),
+    voters,
+    oldVoters: fc.option(voters, { nil: null }),
     learners: fc.uniqueArray(node),
   }),
 );

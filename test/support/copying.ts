@@ -11,7 +11,9 @@ export async function expectCopies(page: Page, command: string): Promise<void> {
   const button = page.locator('.command', { hasText: command }).first().locator('button.copy');
   await button.click();
   await expect.poll(() => button.textContent()).toBe('Copied');
-  await page.evaluate(() => { document.body.append(document.createElement('textarea')); });
+  await page.evaluate(() => {
+    document.body.append(document.createElement('textarea'));
+  });
   await page.locator('textarea').focus();
   await page.keyboard.press('Control+V');
   expect(await page.locator('textarea').inputValue()).toBe(command);

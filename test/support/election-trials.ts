@@ -5,8 +5,13 @@ import type { ExperimentWorld } from '../../src/experiments/experiment-world.ts'
 import { failover, type FailoverSample } from '../../src/experiments/failover.ts';
 
 export const WORLD: ExperimentWorld = {
-  nodes: 5, heartbeatUs: 75_000, electionTimeoutMinUs: 150_000, electionTimeoutMaxUs: 300_000, oneWay: LOGCABIN.oneWay,
-  sync: LOGCABIN.sync, lossPpm: 0,
+  nodes: 5,
+  heartbeatUs: 75_000,
+  electionTimeoutMinUs: 150_000,
+  electionTimeoutMaxUs: 300_000,
+  oneWay: LOGCABIN.oneWay,
+  sync: LOGCABIN.sync,
+  lossPpm: 0,
 };
 
 export function trials(count: number, world: ExperimentWorld, shortLogs: number): readonly FailoverSample[] {

@@ -33,7 +33,10 @@ export function failingSeeds(wanted: Wanted, count = 1): readonly number[] {
   if (drawn === undefined) throw new Error('no such profile');
   const found: number[] = [];
   for (let seed = 0; seed < MOST_SEEDS && found.length < count; seed++) {
-    const { violations } = run(drawCase(system, drawn, seed, stopAt, { mutant, ...(nodes === undefined ? {} : { nodes }) }), system);
+    const { violations } = run(
+      drawCase(system, drawn, seed, stopAt, { mutant, ...(nodes === undefined ? {} : { nodes }) }),
+      system,
+    );
     const first = meant(violations, stopAt);
     if (first !== undefined && (checker === undefined || first.checker === checker)) found.push(seed);
   }

@@ -87,10 +87,17 @@ class Storm {
     const { draw } = this;
     const leaseReads = draw(2) === 0;
     return {
-      maxBatchEntries: 1 + draw(3), maxInFlight: 1 + draw(4), noOp: true, preVote: draw(2) === 0,
-      checkQuorum: leaseReads || draw(2) === 0, leaseReads, maxClockDriftPpm: leaseReads ? 0 : null,
-      snapshotEntries: draw(3) === 0 ? 0 : 2 + draw(8), snapshotChunkBytes: 1 + draw(60),
-      sessionTimeoutUs: 200_000 + draw(2_000_000), voters,
+      maxBatchEntries: 1 + draw(3),
+      maxInFlight: 1 + draw(4),
+      noOp: true,
+      preVote: draw(2) === 0,
+      checkQuorum: leaseReads || draw(2) === 0,
+      leaseReads,
+      maxClockDriftPpm: leaseReads ? 0 : null,
+      snapshotEntries: draw(3) === 0 ? 0 : 2 + draw(8),
+      snapshotChunkBytes: 1 + draw(60),
+      sessionTimeoutUs: 200_000 + draw(2_000_000),
+      voters,
     };
   }
 
@@ -154,17 +161,23 @@ class Storm {
     const { draw, nodes } = this;
     const node = 1 + draw(nodes.length);
     switch (draw(8)) {
-      case 0: return { type: 'addVoter', node };
-      case 1: return { type: 'removeNode', node };
-      case 2: return { type: 'addLearner', node };
-      case 3: return { type: 'promoteLearner', node };
+      case 0:
+        return { type: 'addVoter', node };
+      case 1:
+        return { type: 'removeNode', node };
+      case 2:
+        return { type: 'addLearner', node };
+      case 3:
+        return { type: 'promoteLearner', node };
       case 4: {
         const ids = nodes.map(({ id }) => id);
         const voters = ids.filter(() => draw(2) === 0);
         return { type: 'changeVoters', voters: voters.length === 0 ? ids : voters };
       }
-      case 5: return { type: 'takeSnapshot' };
-      default: return { type: 'transferLeadership', to: node };
+      case 5:
+        return { type: 'takeSnapshot' };
+      default:
+        return { type: 'transferLeadership', to: node };
     }
   }
 

@@ -10,7 +10,11 @@ if (!hasGo) console.warn('There is no Go compiler, so the tests that build progr
 export function builtIn(place: string): string {
   const file = join(folder(), 'node.wasm');
   const env = { ...process.env, GOOS: 'js', GOARCH: 'wasm' };
-  const { status, stderr } = spawnSync('go', ['build', '-buildvcs=false', '-o', file, '.'], { cwd: place, env, encoding: 'utf8' });
+  const { status, stderr } = spawnSync('go', ['build', '-buildvcs=false', '-o', file, '.'], {
+    cwd: place,
+    env,
+    encoding: 'utf8',
+  });
   if (status !== 0) throw new Error(stderr);
   return file;
 }

@@ -18,8 +18,14 @@ const long: readonly (readonly [what: string, shape: LongShape])[] = [
   ['6,000 operations of new values, 30 at once, every third open', { ...LONG, concurrency: 30, openPpm: 333_333 }],
   ['6,000 operations of five values, 30 at once', { ...LONG, concurrency: 30, values: 5 }],
   ['100,000 operations on 100 keys', { ...LONG, operations: 100_000, keys: 100 }],
-  ['100,000 operations of five values on 100 keys', { ...LONG, operations: 100_000, keys: 100, values: 5, openPpm: 1_000 }],
-  ['20,000 appends and reads on 100 keys, some open', { ...LONG, operations: 20_000, keys: 100, openPpm: 10_000, appends: true }],
+  [
+    '100,000 operations of five values on 100 keys',
+    { ...LONG, operations: 100_000, keys: 100, values: 5, openPpm: 1_000 },
+  ],
+  [
+    '20,000 appends and reads on 100 keys, some open',
+    { ...LONG, operations: 20_000, keys: 100, openPpm: 10_000, appends: true },
+  ],
 ];
 
 export interface Amount {
@@ -60,8 +66,10 @@ export function describeHardHistories({ seeds, numRuns, steps }: Amount): void {
   test('what no bound suffices for is unknown, within the memory that is allowed', () => {
     const shape = { ...LONG, concurrency: 20, values: 100, openPpm: 500_000 };
     const before = process.memoryUsage().rss;
-    const verdicts = seeds.map((seed) =>
-      judge(longHistory(seed, shape), valueModel('kv', null), 'linearizable', { steps, bytes: 1 << 26 }).verdict);
+    const verdicts = seeds.map(
+      (seed) =>
+        judge(longHistory(seed, shape), valueModel('kv', null), 'linearizable', { steps, bytes: 1 << 26 }).verdict,
+    );
     expect(verdicts).toContain('unknown');
     expect(verdicts).not.toContain('violation');
     expect(process.memoryUsage().rss - before).toBeLessThan(512 * 1024 * 1024);
@@ -73,9 +81,12 @@ export function describeHardHistories({ seeds, numRuns, steps }: Amount): void {
         const model = valueModel(name, INITIAL);
         for (const values of [2, 3, null]) {
           const shape = { model: name, operations: 8, processes: 5, keys: name === 'kv' ? 2 : 1, values, faults: 2 };
-          fc.assert(fc.property(randomHistory(shape), fc.constantFrom(...LEVELS), (history, level) => {
-            expect(judge(history, model, level).verdict).toBe(bruteForce(history, model, level) ? 'ok' : 'violation');
-          }), { numRuns });
+          fc.assert(
+            fc.property(randomHistory(shape), fc.constantFrom(...LEVELS), (history, level) => {
+              expect(judge(history, model, level).verdict).toBe(bruteForce(history, model, level) ? 'ok' : 'violation');
+            }),
+            { numRuns },
+          );
         }
       });
     }
@@ -84,7 +95,11 @@ export function describeHardHistories({ seeds, numRuns, steps }: Amount): void {
   describe('many appends to one key, and a read of them all', () => {
     const judged = (values: readonly string[]): Judgement => {
       const one = { process: 0, isOpen: false, call: { line: 0, time: null }, answer: { line: 0, time: null } };
-      const appends = values.map((value): Operation<Call, Answer> => ({ ...one, input: { type: 'append', key: 'k', value }, output: null }));
+      const appends = values.map((value): Operation<Call, Answer> => ({
+        ...one,
+        input: { type: 'append', key: 'k', value },
+        output: null,
+      }));
       const operations = [...appends, { ...one, input: { type: 'read', key: 'k' }, output: values.join('') } as const];
       const history = { operations, events: operations.flatMap((_, number) => [number, ~number]) };
       return judge(history, valueModel('kv', null), 'linearizable', { steps: 1e9, bytes: 1 << 26 });

@@ -10,7 +10,13 @@ import { Checks } from '../../src/facts/checks.ts';
 import type { GoalGroupClass } from '../../src/facts/goal-group.ts';
 import { allGoals } from '../../src/facts/goals.ts';
 import type {
-  Asked, ConfigurationView, JournalView, LogView, NodeView, Role, SnapshotView,
+  Asked,
+  ConfigurationView,
+  JournalView,
+  LogView,
+  NodeView,
+  Role,
+  SnapshotView,
 } from '../../src/facts/views.ts';
 
 export type Item = number | readonly [term: number, content: string];
@@ -20,7 +26,7 @@ type CheckerType = new (context: CheckContext) => Checker;
 
 /** Arrow functions have no prototype. */
 function creatorOf(checker: CheckerType | Create): Create {
-  return Object.hasOwn(checker, 'prototype') ? (context) => new (checker as CheckerType)(context) : checker as Create;
+  return Object.hasOwn(checker, 'prototype') ? (context) => new (checker as CheckerType)(context) : (checker as Create);
 }
 
 export class FakeLog implements LogView {
@@ -112,9 +118,23 @@ export class History {
   /** A node comes up with this log, all of it durable. */
   node(id: number, log: readonly Item[] = [], voters: readonly number[] = THREE): FakeNode {
     const node: FakeNode = {
-      id, configuration: configuration(voters), life: 1, up: true, currentTerm: 0, votedFor: null,
-      role: 'follower', leader: null, commitIndex: 0, lastApplied: 0, log: new FakeLog([]), snapshot: null,
-      journal: journal({}), probed: 0, installing: 0, isWaiting: false, replaced: null,
+      id,
+      configuration: configuration(voters),
+      life: 1,
+      up: true,
+      currentTerm: 0,
+      votedFor: null,
+      role: 'follower',
+      leader: null,
+      commitIndex: 0,
+      lastApplied: 0,
+      log: new FakeLog([]),
+      snapshot: null,
+      journal: journal({}),
+      probed: 0,
+      installing: 0,
+      isWaiting: false,
+      replaced: null,
     };
     this.nodes.set(id, node);
     if (!this.hasBegun) this.checks.facts.onCluster(node.configuration);
@@ -164,7 +184,11 @@ export class History {
   /** Grants, and leads. */
   elect(node: FakeNode, term: number, by: readonly FakeNode[]): void {
     for (const voter of by) if (voter !== node) this.grant(voter, term, node.id);
-    this.lead(node, term, by.map(({ id }) => id));
+    this.lead(
+      node,
+      term,
+      by.map(({ id }) => id),
+    );
   }
 
   append(node: FakeNode, ...items: readonly Item[]): void {
@@ -223,7 +247,7 @@ export class History {
     node.snapshot = installed;
     this.checks.facts.onSnapshotInstalled(node, installed, held);
     if (!held && node.log.lastIndex > index) this.checks.facts.onTruncate(node, index + 1, node.log.lastIndex);
-    node.log.items = [...from.log.items.slice(0, index), ...held ? node.log.items.slice(index) : []];
+    node.log.items = [...from.log.items.slice(0, index), ...(held ? node.log.items.slice(index) : [])];
     node.log.base = index;
     node.configuration = installed.configuration;
     const previous = node.commitIndex;
@@ -239,7 +263,10 @@ export class History {
   }
 
   private snapshotOf(node: FakeNode, index: number, given: Partial<SnapshotView>): SnapshotView {
-    const { log, configuration: { ...own } } = node;
+    const {
+      log,
+      configuration: { ...own },
+    } = node;
     const stateHash = log.prefixHashAt(index);
     return { index, term: log.termAt(index), configuration: own, stateHash, ...given };
   }
@@ -263,7 +290,14 @@ export class History {
   restart(node: FakeNode, kept: number, term = node.currentTerm): void {
     node.up = false;
     this.checks.facts.onCrash(node, { unsynced: node.log.lastIndex - kept, kept: 0, torn: false });
-    Object.assign(node, { life: node.life + 1, up: true, role: 'follower', leader: null, commitIndex: 0, lastApplied: 0 });
+    Object.assign(node, {
+      life: node.life + 1,
+      up: true,
+      role: 'follower',
+      leader: null,
+      commitIndex: 0,
+      lastApplied: 0,
+    });
     node.currentTerm = term;
     if (kept < node.log.lastIndex) {
       this.checks.facts.onLost(node, kept + 1, node.log.lastIndex);
@@ -308,9 +342,7 @@ export function journal(given: {
 }
 
 /** Voters, from the start of the cluster unless told otherwise. */
-export function configuration(
-  voters: readonly number[], other: Partial<ConfigurationView> = {},
-): ConfigurationView {
+export function configuration(voters: readonly number[], other: Partial<ConfigurationView> = {}): ConfigurationView {
   return { index: 0, voters, oldVoters: null, learners: [], ...other };
 }
 
@@ -318,7 +350,18 @@ let requests = 0;
 
 /** A write of client 1, outside of sessions, unless told otherwise. */
 export function asks(given: Partial<Asked> = {}): Asked {
-  return { id: requests++, client: 1, number: 1, kind: 'operation', way: 'log', session: 0, sequence: 0, atLeast: 0, call: null, ...given };
+  return {
+    id: requests++,
+    client: 1,
+    number: 1,
+    kind: 'operation',
+    way: 'log',
+    session: 0,
+    sequence: 0,
+    atLeast: 0,
+    call: null,
+    ...given,
+  };
 }
 
 function termOf(item: Item): number {

@@ -15,7 +15,11 @@ export async function killed(child: ChildProcess): Promise<void> {
 }
 
 /** Starts a campaign, kills it after each of these times, and lets it come to its end then. */
-export async function resumedToTheEnd(args: readonly string[], out: string, afterMs: readonly number[]): Promise<Ended> {
+export async function resumedToTheEnd(
+  args: readonly string[],
+  out: string,
+  afterMs: readonly number[],
+): Promise<Ended> {
   let next = args;
   for (const ms of afterMs) {
     const child = start(...next, '--json');

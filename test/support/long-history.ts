@@ -92,7 +92,8 @@ class Play {
     const before = this.states.get(input.key) ?? null;
     const after = MODEL.step(before, input, null, true);
     if (after !== IMPOSSIBLE) this.states.set(input.key, after);
-    this.answers[underway.number] = input.type === 'read' ? before : input.type === 'cas' ? before === input.expected : null;
+    this.answers[underway.number] =
+      input.type === 'read' ? before : input.type === 'cas' ? before === input.expected : null;
   }
 
   private end(place: number): void {
@@ -117,8 +118,10 @@ class Play {
   /** As if it had been the answer of another read of the last tenth. */
   private answerWrongly(): void {
     const late = this.operations.length - Math.ceil(this.operations.length / 10);
-    const reads = [...this.operations.keys()].filter((number) =>
-      number >= late && at(this.operations, number).input.type === 'read' && !at(this.operations, number).isOpen);
+    const reads = [...this.operations.keys()].filter(
+      (number) =>
+        number >= late && at(this.operations, number).input.type === 'read' && !at(this.operations, number).isOpen,
+    );
     const [number, other] = [at(reads, this.stream.below(reads.length)), at(reads, this.stream.below(reads.length))];
     this.operations[number] = { ...at(this.operations, number), output: at(this.operations, other).output };
   }

@@ -24,10 +24,18 @@ export async function systemOf(file: string): Promise<System> {
   return maelstromSystem(await loadProgram(fileURLToPath(new URL(file, new URL('../../', import.meta.url)))));
 }
 
-export function runMaelstrom(system: System, { workload, seed, nemesis = [], nodes = 5, fixed }: MaelstromRun, watchers: readonly Watcher[] = []): Outcome {
+export function runMaelstrom(
+  system: System,
+  { workload, seed, nemesis = [], nodes = 5, fixed }: MaelstromRun,
+  watchers: readonly Watcher[] = [],
+): Outcome {
   const profile = system.profiles.find(({ name }) => name === workload);
   if (profile === undefined) throw new Error(`no profile ${workload}`);
-  return run(drawCase(system, profile, seed, 'rule', { nodes, fixed: { settings: { nemesis }, ...fixed } }), system, watchers);
+  return run(
+    drawCase(system, profile, seed, 'rule', { nodes, fixed: { settings: { nemesis }, ...fixed } }),
+    system,
+    watchers,
+  );
 }
 
 /**

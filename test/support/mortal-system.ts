@@ -9,7 +9,9 @@ import { folder } from './folder.ts';
 export function mortalSystem(base: 'raft' | 'register', run: number): string {
   const place = folder();
   const file = join(place, 'mortal.js');
-  writeFileSync(file, `import { existsSync, writeFileSync } from 'node:fs';
+  writeFileSync(
+    file,
+    `import { existsSync, writeFileSync } from 'node:fs';
     import { ${base}System as base } from ${JSON.stringify(join(root, 'dist/systems', base, 'system.js'))};
     const mark = ${JSON.stringify(join(place, 'killed'))};
     let runs = 0;
@@ -19,6 +21,7 @@ export function mortalSystem(base: 'raft' | 'register', run: number): string {
         process.kill(process.pid, 'SIGKILL');
       }
       return base.inspect(...args);
-    } };`);
+    } };`,
+  );
   return file;
 }

@@ -9,9 +9,12 @@ import { isOrderable, partsOf, type ValueHistory } from './brute-force-history.t
 
 /** `recorded`: `history` before the benefit of the doubt was given. */
 export function isExplained(
-  history: ValueHistory, model: ValueModel, level: Level, recorded: ValueHistory = history,
+  history: ValueHistory,
+  model: ValueModel,
+  level: Level,
+  recorded: ValueHistory = history,
 ): boolean {
-  const split = (whole: ValueHistory) => isAcrossKeys(level) ? [whole] : partsOf(whole, model);
+  const split = (whole: ValueHistory) => (isAcrossKeys(level) ? [whole] : partsOf(whole, model));
   const recordedParts = split(recorded);
   return split(history).every((part, number) => {
     const { kept, constraints } = constraintsOf(level, part, model, at(recordedParts, number));

@@ -8,11 +8,18 @@ import { folder } from './folder.ts';
 export function recorder(): { readonly command: string; readonly told: () => readonly Record<string, string>[] } {
   const place = folder();
   const [script, log] = [join(place, 'hook.cjs'), join(place, 'log')];
-  writeFileSync(script, `const told = Object.entries(process.env).filter(([name]) => name.startsWith('WHITEWATER_'));
-    require('node:fs').appendFileSync(${JSON.stringify(log)}, JSON.stringify(Object.fromEntries(told)) + '\\n');`);
+  writeFileSync(
+    script,
+    `const told = Object.entries(process.env).filter(([name]) => name.startsWith('WHITEWATER_'));
+    require('node:fs').appendFileSync(${JSON.stringify(log)}, JSON.stringify(Object.fromEntries(told)) + '\\n');`,
+  );
   writeFileSync(log, '');
   return {
     command: `"${process.execPath}" "${script}"`,
-    told: () => readFileSync(log, 'utf8').split('\n').filter((line) => line !== '').map((line) => JSON.parse(line) as Record<string, string>),
+    told: () =>
+      readFileSync(log, 'utf8')
+        .split('\n')
+        .filter((line) => line !== '')
+        .map((line) => JSON.parse(line) as Record<string, string>),
   };
 }

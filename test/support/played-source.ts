@@ -13,10 +13,14 @@ export function loadSource(text: string): Scenario {
   const { code } = transformSync(text, { loader: 'ts', format: 'cjs', target: 'node20' });
   const wrapper = runInThisContext(`(function (require, module, exports) {${code}\n})`) as Wrapper;
   const module = { exports: {} as Module };
-  wrapper((name) => {
-    if (name !== 'whitewater') throw new Error(`a scenario imports whitewater alone, not ${name}`);
-    return whitewater;
-  }, module, module.exports);
+  wrapper(
+    (name) => {
+      if (name !== 'whitewater') throw new Error(`a scenario imports whitewater alone, not ${name}`);
+      return whitewater;
+    },
+    module,
+    module.exports,
+  );
   const { default: scenario } = module.exports;
   if (scenario === undefined) throw new Error('the default export is a scenario');
   return scenario;

@@ -38,13 +38,16 @@ export interface Strings {
 
 export function puppet({ boot, step, supersedes, isBulk, refuses = false }: Strings): Protocol<Puppet> {
   return {
-    boot: (context) => (refuses && JSON.stringify(context.recovered).includes('"synced":true')
-      ? { ok: false, reason: 'damaged' }
-      : { ok: true, state: { id: context.id }, effects: boot?.(context.id, context) ?? [] }),
+    boot: (context) =>
+      refuses && JSON.stringify(context.recovered).includes('"synced":true')
+        ? { ok: false, reason: 'damaged' }
+        : { ok: true, state: { id: context.id }, effects: boot?.(context.id, context) ?? [] },
     step: ({ id }, event) => step?.(id, event) ?? [],
     bytes: ({ type }) => type.length,
     fingerprintRecord: digestJson,
-    fingerprint: ({ type }, sink) => { sink.word(type.length); },
+    fingerprint: ({ type }, sink) => {
+      sink.word(type.length);
+    },
     ...(supersedes === undefined ? {} : { supersedes }),
     ...(isBulk === undefined ? {} : { isBulk }),
   };
@@ -60,13 +63,18 @@ export const quiet: Plan = {
   system: 'puppet',
   nodes: [1, 2],
   settings: null,
-  network: {
-    latency: fixed(100), lossPpm: 0, duplicatePpm: 0, cutLossPpm: 0, fifo: false, bandwidth: 0, held: false,
-  },
+  network: { latency: fixed(100), lossPpm: 0, duplicatePpm: 0, cutLossPpm: 0, fifo: false, bandwidth: 0, held: false },
   disk: { sync: fixed(1000), tornPpm: 0 },
   clocks: { driftPpm: {} },
   workload: {
-    clients: 0, loop: 'closed', pace: fixed(1000), timeoutUs: 5000, attempts: 3, backoffUs: 0, retryUnknown: true, latency: fixed(10),
+    clients: 0,
+    loop: 'closed',
+    pace: fixed(1000),
+    timeoutUs: 5000,
+    attempts: 3,
+    backoffUs: 0,
+    retryUnknown: true,
+    latency: fixed(10),
     mix: null,
   },
   faults: [],
@@ -97,24 +105,31 @@ export function play(strings: Strings, plan: Partial<Plan> = {}, stage: Stage = 
   const { simulator, lines } = setUp(protocol, whole, stage);
   drive(simulator, protocol, Infinity, () => simulator.moment.event >= 100_000);
   simulator.finish(false);
-  return {
-    lines, simulator,
-    find: (...words) => lines.filter((line) => words.every((word) => line.includes(word))),
-  };
+  return { lines, simulator, find: (...words) => lines.filter((line) => words.every((word) => line.includes(word))) };
 }
 
-export function setUp(protocol: Protocol, plan: Plan, stage: Stage = {}):
-{ readonly simulator: Simulator; readonly lines: readonly string[] } {
+export function setUp(
+  protocol: Protocol,
+  plan: Plan,
+  stage: Stage = {},
+): { readonly simulator: Simulator; readonly lines: readonly string[] } {
   const lines: string[] = [];
   const subject = {
-    protocol, points: stage.points ?? {}, settings: plan.settings,
+    protocol,
+    points: stage.points ?? {},
+    settings: plan.settings,
     journals: new Map(Object.entries(plan.initial ?? {}).map(([node, records]) => [Number(node), records])),
     workload: stage.workload ?? { client: counting, probes: [] },
     ...(stage.corrupt === undefined ? {} : { corrupt: stage.corrupt }),
     ...(stage.faultTypes === undefined ? {} : { faultTypes: stage.faultTypes }),
   };
-  const simulator = new Simulator(plan, subject, stage.choices ?? new CalmChoices(plan.nodes),
-    (moment) => [chronicler(moment, lines), ...(stage.observers?.(moment) ?? [])], stage.reseeds);
+  const simulator = new Simulator(
+    plan,
+    subject,
+    stage.choices ?? new CalmChoices(plan.nodes),
+    (moment) => [chronicler(moment, lines), ...(stage.observers?.(moment) ?? [])],
+    stage.reseeds,
+  );
   return { simulator, lines };
 }
 
@@ -125,42 +140,86 @@ export function counting(client: number): ClientScript {
 
 /** Writes down every call as `time what ...`. */
 export function chronicler(moment: Moment, lines: string[]): Observer {
-  const say = (...words: readonly unknown[]): void => { lines.push([moment.nowUs, ...words].join(' ')); };
+  const say = (...words: readonly unknown[]): void => {
+    lines.push([moment.nowUs, ...words].join(' '));
+  };
   return {
-    phase: (name) => { say('phase', name); },
-    fault: (action, subject) => { say('fault', action.type, subject ?? ''); },
-    booted: (node, _state, recovered) => { say('booted', node, JSON.stringify(recovered)); },
-    refused: (node, reason) => { say('refused', node, reason); },
+    phase: (name) => {
+      say('phase', name);
+    },
+    fault: (action, subject) => {
+      say('fault', action.type, subject ?? '');
+    },
+    booted: (node, _state, recovered) => {
+      say('booted', node, JSON.stringify(recovered));
+    },
+    refused: (node, reason) => {
+      say('refused', node, reason);
+    },
     crashed: (node, { unsynced, kept, torn, lied = 0 }) => {
       say('crashed', node, `${kept}/${unsynced}${torn ? ' torn' : ''}${lied > 0 ? ` lied=${lied}` : ''}`);
     },
-    diskFailed: (node, failure) => { say('disk failed', node, failure); },
-    paused: (node, untilUs) => { say('paused', node, untilUs); },
-    retired: (node) => { say('retired', node); },
-    stepped: (node, event) => { say('stepped', node, eventText(event), `clock=${event.nowUs}`, `wall=${event.wallUs}`); },
-    persisted: (node, delta, _then, length) => { say('persisted', node, JSON.stringify(delta), length); },
-    durable: (node, length) => { say('durable', node, length); },
-    sent: (from, to, message, madeAt) => { say('sent', `${from}>${to}`, message.type, `made=${madeAt}`); },
-    undelivered: (from, to, message, reason) => { say('undelivered', `${from}>${to}`, message.type, reason); },
-    linkChanged: (from, to, open) => { say('link', `${from}>${to}`, open ? 'opens' : 'closes'); },
-    duplicated: (from, to, message) => { say('duplicated', `${from}>${to}`, message.type); },
+    diskFailed: (node, failure) => {
+      say('disk failed', node, failure);
+    },
+    paused: (node, untilUs) => {
+      say('paused', node, untilUs);
+    },
+    retired: (node) => {
+      say('retired', node);
+    },
+    stepped: (node, event) => {
+      say('stepped', node, eventText(event), `clock=${event.nowUs}`, `wall=${event.wallUs}`);
+    },
+    persisted: (node, delta, _then, length) => {
+      say('persisted', node, JSON.stringify(delta), length);
+    },
+    durable: (node, length) => {
+      say('durable', node, length);
+    },
+    sent: (from, to, message, madeAt) => {
+      say('sent', `${from}>${to}`, message.type, `made=${madeAt}`);
+    },
+    undelivered: (from, to, message, reason) => {
+      say('undelivered', `${from}>${to}`, message.type, reason);
+    },
+    linkChanged: (from, to, open) => {
+      say('link', `${from}>${to}`, open ? 'opens' : 'closes');
+    },
+    duplicated: (from, to, message) => {
+      say('duplicated', `${from}>${to}`, message.type);
+    },
     applied: (node, index, _command, stateHash, tookEffect) => {
       say('applied', node, index, stateHash, ...(tookEffect ? [] : ['without effect']));
     },
-    invoked: (client, operation, command) => { say('invoked', `${client}/${operation}`, JSON.stringify(command)); },
-    attempted: (client, operation, request, node) => { say('attempted', `${client}/${operation}`, `#${request}`, `at=${node}`); },
-    replied: (node, request, answer) => { say('replied', node, `#${request}`, answer.type); },
-    returned: (client, operation, answer) => { say('returned', `${client}/${operation}`, JSON.stringify(answer)); },
-    ended: (calm) => { say('ended', calm); },
+    invoked: (client, operation, command) => {
+      say('invoked', `${client}/${operation}`, JSON.stringify(command));
+    },
+    attempted: (client, operation, request, node) => {
+      say('attempted', `${client}/${operation}`, `#${request}`, `at=${node}`);
+    },
+    replied: (node, request, answer) => {
+      say('replied', node, `#${request}`, answer.type);
+    },
+    returned: (client, operation, answer) => {
+      say('returned', `${client}/${operation}`, JSON.stringify(answer));
+    },
+    ended: (calm) => {
+      say('ended', calm);
+    },
   };
 }
 
 function eventText(event: NodeEvent): string {
   switch (event.type) {
-    case 'message': return `message ${event.message.type} from=${event.from}`;
-    case 'timer': return `timer ${event.timer}`;
-    case 'request': return `request #${event.request}`;
-    case 'resumed': return `resumed ${JSON.stringify(event.signal)}`;
+    case 'message':
+      return `message ${event.message.type} from=${event.from}`;
+    case 'timer':
+      return `timer ${event.timer}`;
+    case 'request':
+      return `request #${event.request}`;
+    case 'resumed':
+      return `resumed ${JSON.stringify(event.signal)}`;
   }
 }
 

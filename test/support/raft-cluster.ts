@@ -7,7 +7,12 @@ import type { Command, ReadWay, Request, Result } from '../../src/consensus/log/
 import type { Configuration } from '../../src/consensus/log/configuration.ts';
 import { createEntry, type Entry } from '../../src/consensus/log/entry.ts';
 import type { JournalRecord } from '../../src/systems/raft/node/journal.ts';
-import type { AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, Message } from '../../src/systems/raft/node/messages.ts';
+import type {
+  AppendEntriesReply,
+  InstallSnapshot,
+  InstallSnapshotReply,
+  Message,
+} from '../../src/systems/raft/node/messages.ts';
 import { rules } from '../../src/systems/raft/node/rules.ts';
 import { defaultSettings } from '../../src/consensus/log/settings.ts';
 import type { Piece, Snapshot } from '../../src/consensus/log/snapshot.ts';
@@ -21,7 +26,9 @@ export const read = (way: ReadWay, atLeast = 0, key = 'x'): Request => ({ type: 
 
 /** An entry that holds a configuration. */
 export function configuration(
-  voters: readonly NodeId[], oldVoters: readonly NodeId[] | null = null, learners: readonly NodeId[] = [],
+  voters: readonly NodeId[],
+  oldVoters: readonly NodeId[] | null = null,
+  learners: readonly NodeId[] = [],
 ): Command {
   return { type: 'configuration', voters, oldVoters, learners };
 }
@@ -41,7 +48,10 @@ export function cluster(ids: readonly NodeId[], options: NodeOptions = {}): read
 }
 
 export function member(all: readonly TestNode[], id: NodeId): TestNode {
-  return present(all.find((node) => node.id === id), 'a node of the cluster');
+  return present(
+    all.find((node) => node.id === id),
+    'a node of the cluster',
+  );
 }
 
 /** The node stands, and wins. */
@@ -103,9 +113,7 @@ export function holding(id: NodeId, ...commands: readonly Command[]): TestNode {
 let asked = 1_000;
 
 /** Asks a node, lets all talk, and returns what it has answered, if anything. */
-export function ask(
-  node: TestNode, nodes: readonly TestNode[], request: Request,
-): Answer<Result> | undefined {
+export function ask(node: TestNode, nodes: readonly TestNode[], request: Request): Answer<Result> | undefined {
   const id = ++asked;
   node.request(id, request);
   deliverAll(nodes);
@@ -123,12 +131,20 @@ export function refused(reason: string): Answer<Result> {
 
 /** The snapshot of a machine that holds these pieces. */
 export function snapshotOf(
-  index: LogIndex, term: Term, pieces: readonly Piece[], fields: Partial<Configuration> = {},
+  index: LogIndex,
+  term: Term,
+  pieces: readonly Piece[],
+  fields: Partial<Configuration> = {},
 ): Snapshot {
   const machine = new StateMachine(rules, defaultSettings);
   machine.restore(pieces);
   return deepFreeze({
-    index, term, timeUs: 0, configurationIndex: 0, stateHash: machine.stateHash, pieceCount: pieces.length,
+    index,
+    term,
+    timeUs: 0,
+    configurationIndex: 0,
+    stateHash: machine.stateHash,
+    pieceCount: pieces.length,
     pieces,
     configuration: { voters: [1, 2, 3], oldVoters: null, learners: [], ...fields },
   });
@@ -138,7 +154,10 @@ export const slot = (key: string, value: number | string): Piece => ({ type: 'sl
 
 /** A chunk: `count` pieces of the snapshot from `offset` on. */
 export function chunk(
-  { pieces, ...header }: Snapshot, offset = 0, count = Infinity, fields: Partial<InstallSnapshot> = {},
+  { pieces, ...header }: Snapshot,
+  offset = 0,
+  count = Infinity,
+  fields: Partial<InstallSnapshot> = {},
 ): InstallSnapshot {
   const { term } = header;
   const some = pieces.slice(offset, offset + count);
@@ -147,17 +166,28 @@ export function chunk(
 
 export function received(fields: Partial<InstallSnapshotReply>): InstallSnapshotReply {
   return {
-    type: 'installSnapshotReply', term: 1, index: 1, offset: 0, received: 0, matchIndex: 0, round: 1, ...fields,
+    type: 'installSnapshotReply',
+    term: 1,
+    index: 1,
+    offset: 0,
+    received: 0,
+    matchIndex: 0,
+    round: 1,
+    ...fields,
   };
 }
 
 /** The messages of one type among those that were sent since the last look; the others are gone. */
 export function taken<Type extends Message['type']>(
-  node: TestNode, type: Type,
+  node: TestNode,
+  type: Type,
 ): readonly { readonly to: NodeId; readonly message: Message & { readonly type: Type } }[] {
   return node.take().flatMap(({ to, message }) => (isOf(message, type) ? [{ to, message }] : []));
 }
 
-function isOf<Type extends Message['type']>(message: Message, type: Type): message is Message & { readonly type: Type } {
+function isOf<Type extends Message['type']>(
+  message: Message,
+  type: Type,
+): message is Message & { readonly type: Type } {
   return message.type === type;
 }

@@ -9,7 +9,12 @@ import type { Result } from '../../src/consensus/log/command.ts';
 import { createEntry, type Entry } from '../../src/consensus/log/entry.ts';
 import type { JournalRecord } from '../../src/systems/raft/node/journal.ts';
 import type {
-  AppendEntries, AppendEntriesReply, Message, RequestPreVote, RequestPreVoteReply, RequestVote,
+  AppendEntries,
+  AppendEntriesReply,
+  Message,
+  RequestPreVote,
+  RequestPreVoteReply,
+  RequestVote,
 } from '../../src/systems/raft/node/messages.ts';
 import { createRaft } from '../../src/systems/raft/node/node.ts';
 import { rules, type Rules } from '../../src/systems/raft/node/rules.ts';
@@ -41,7 +46,8 @@ export class TestNode {
   readonly id: NodeId;
   readonly sent: Sent[] = [];
   readonly answers: { readonly request: RequestId; readonly answer: Answer<Result> }[] = [];
-  readonly applied: { readonly index: LogIndex; readonly command: Raft['command']; readonly tookEffect: boolean }[] = [];
+  readonly applied: { readonly index: LogIndex; readonly command: Raft['command']; readonly tookEffect: boolean }[] =
+    [];
   /** The timers that are armed, with their bounds, and how often each was set. */
   readonly timers = new Map<string, { readonly minUs: number; readonly maxUs: number }>();
   readonly timerSets = new Map<string, number>();
@@ -126,7 +132,10 @@ export class TestNode {
   }
 
   progress(id: NodeId): Progress {
-    return present(this.state.progress.find((progress) => progress.id === id), 'progress');
+    return present(
+      this.state.progress.find((progress) => progress.id === id),
+      'progress',
+    );
   }
 
   get terms(): Term[] {
@@ -145,7 +154,12 @@ export class TestNode {
   private boot(): RaftState {
     const { id, nodes, settings } = this;
     // Once a checkpoint is durable the disk drops all that is before it.
-    const recovered = this.journal.slice(Math.max(0, this.journal.findLastIndex(({ type }) => type === 'checkpoint')));
+    const recovered = this.journal.slice(
+      Math.max(
+        0,
+        this.journal.findLastIndex(({ type }) => type === 'checkpoint'),
+      ),
+    );
     const booted = this.raft.boot({ id, nodes, settings, recovered, nowUs: this.nowUs, wallUs: 0 });
     assert(booted.ok, 'the node boots');
     this.execute(booted.effects);
@@ -158,16 +172,28 @@ export class TestNode {
 
   private perform(effect: Effect<Raft>): void {
     switch (effect.type) {
-      case 'send': this.sent.push({ to: effect.to, message: effect.message }); break;
-      case 'persist': this.persist(effect.delta, effect.then); break;
-      case 'resume': this.signals.push(effect.signal); break;
+      case 'send':
+        this.sent.push({ to: effect.to, message: effect.message });
+        break;
+      case 'persist':
+        this.persist(effect.delta, effect.then);
+        break;
+      case 'resume':
+        this.signals.push(effect.signal);
+        break;
       case 'setTimer':
         this.timers.set(effect.timer, effect);
         this.timerSets.set(effect.timer, (this.timerSets.get(effect.timer) ?? 0) + 1);
         break;
-      case 'cancelTimer': this.timers.delete(effect.timer); break;
-      case 'apply': this.noteApplied(effect); break;
-      case 'reply': this.answers.push({ request: effect.request, answer: effect.answer }); break;
+      case 'cancelTimer':
+        this.timers.delete(effect.timer);
+        break;
+      case 'apply':
+        this.noteApplied(effect);
+        break;
+      case 'reply':
+        this.answers.push({ request: effect.request, answer: effect.answer });
+        break;
     }
   }
 
@@ -223,26 +249,46 @@ export function preVote(forTerm: Term, fields: Partial<RequestPreVoteReply> = {}
 
 export function appendEntries(fields: Partial<AppendEntries> = {}): AppendEntries {
   return {
-    type: 'appendEntries', term: 1, leader: 2, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0, round: 0,
+    type: 'appendEntries',
+    term: 1,
+    leader: 2,
+    prevLogIndex: 0,
+    prevLogTerm: 0,
+    entries: [],
+    leaderCommit: 0,
+    round: 0,
     ...fields,
   };
 }
 
 /** An acknowledgement up to `matchIndex`, of a message of this round. */
-export function matched(
-  term: Term, matchIndex: LogIndex, prevLogIndex = matchIndex, round = 0,
-): AppendEntriesReply {
+export function matched(term: Term, matchIndex: LogIndex, prevLogIndex = matchIndex, round = 0): AppendEntriesReply {
   return {
-    type: 'appendEntriesReply', term, success: true, prevLogIndex, matchIndex, conflictTerm: 0, conflictIndex: 0,
+    type: 'appendEntriesReply',
+    term,
+    success: true,
+    prevLogIndex,
+    matchIndex,
+    conflictTerm: 0,
+    conflictIndex: 0,
     round,
   };
 }
 
 export function mismatched(
-  term: Term, prevLogIndex: LogIndex, conflictIndex: LogIndex, conflictTerm: Term = 0,
+  term: Term,
+  prevLogIndex: LogIndex,
+  conflictIndex: LogIndex,
+  conflictTerm: Term = 0,
 ): AppendEntriesReply {
   return {
-    type: 'appendEntriesReply', term, success: false, prevLogIndex, matchIndex: 0, conflictTerm, conflictIndex,
+    type: 'appendEntriesReply',
+    term,
+    success: false,
+    prevLogIndex,
+    matchIndex: 0,
+    conflictTerm,
+    conflictIndex,
     round: 0,
   };
 }

@@ -35,7 +35,8 @@ export function randomHistory(shape: Shape): fc.Arbitrary<ValueHistory> {
     fault: fc.nat(9),
     lag: fc.nat(3),
   });
-  return fc.array(step, { minLength: 2, maxLength: 3 * shape.operations, size: 'max' })
+  return fc
+    .array(step, { minLength: 2, maxLength: 3 * shape.operations, size: 'max' })
     .map((steps) => new Store(shape).play(steps));
 }
 
@@ -78,7 +79,12 @@ class Store {
     const number = this.operations.length;
     const call = { line: 0, time: null };
     this.operations.push({
-      process: step.process, input: this.inputOf(step), output: null, isOpen: true, call, answer: null,
+      process: step.process,
+      input: this.inputOf(step),
+      output: null,
+      isOpen: true,
+      call,
+      answer: null,
     });
     this.events.push(number);
     this.waiting.set(step.process, number);
@@ -88,9 +94,14 @@ class Store {
     const key = this.shape.model === 'kv' ? `k${keyNumber}` : '';
     const value = this.shape.values === null ? 1 + this.operations.length : 1 + drawn;
     switch (type) {
-      case 'read': case 'delete': return { type, key };
-      case 'write': case 'append': return { type, key, value };
-      case 'cas': return { type, key, expected: guess < 4 ? this.stateOf(key, 0) : guess, value };
+      case 'read':
+      case 'delete':
+        return { type, key };
+      case 'write':
+      case 'append':
+        return { type, key, value };
+      case 'cas':
+        return { type, key, expected: guess < 4 ? this.stateOf(key, 0) : guess, value };
     }
   }
 
@@ -112,13 +123,20 @@ class Store {
     const { type, key } = call;
     const seen = this.stateOf(key, lag);
     const change = (state: Value) => {
-      if (!isForgotten) this.states.set(key, [...this.states.get(key) ?? [INITIAL], state]);
+      if (!isForgotten) this.states.set(key, [...(this.states.get(key) ?? [INITIAL]), state]);
     };
     switch (type) {
-      case 'read': return seen;
-      case 'write': change(call.value); return null;
-      case 'append': change(`${this.stateOf(key, 0) ?? ''}${call.value ?? ''}`); return null;
-      case 'delete': change(null); return null;
+      case 'read':
+        return seen;
+      case 'write':
+        change(call.value);
+        return null;
+      case 'append':
+        change(`${this.stateOf(key, 0) ?? ''}${call.value ?? ''}`);
+        return null;
+      case 'delete':
+        change(null);
+        return null;
       case 'cas': {
         if (seen === call.expected) change(call.value);
         return seen === call.expected;

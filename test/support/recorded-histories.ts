@@ -11,15 +11,17 @@ import { MODEL_NAMES } from '../../src/history/judge/models.ts';
 export const recordedFolder = process.env['WHITEWATER_HISTORIES'] ?? resolve('..', 'shared', 'histories');
 
 const Index = z.object({
-  files: z.array(z.object({
-    file: z.string(),
-    format: z.enum(FORMAT_NAMES),
-    model: z.enum(MODEL_NAMES),
-    initial: z.union([z.string(), z.number(), z.null()]),
-    verdict: z.enum(['ok', 'violation']),
-    /** Calls in the file, those that failed among them. */
-    operations: z.number(),
-  })),
+  files: z.array(
+    z.object({
+      file: z.string(),
+      format: z.enum(FORMAT_NAMES),
+      model: z.enum(MODEL_NAMES),
+      initial: z.union([z.string(), z.number(), z.null()]),
+      verdict: z.enum(['ok', 'violation']),
+      /** Calls in the file, those that failed among them. */
+      operations: z.number(),
+    }),
+  ),
 });
 
 export type RecordedFile = z.infer<typeof Index>['files'][number];
@@ -32,7 +34,9 @@ export function withRecordedHistories(claim: string): string {
 }
 
 export function recordedFiles(): readonly RecordedFile[] {
-  return hasRecordedHistories ? Index.parse(JSON.parse(readFileSync(join(recordedFolder, 'index.json'), 'utf8'))).files : [];
+  return hasRecordedHistories
+    ? Index.parse(JSON.parse(readFileSync(join(recordedFolder, 'index.json'), 'utf8'))).files
+    : [];
 }
 
 export function pathOfRecorded({ file }: RecordedFile): string {

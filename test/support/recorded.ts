@@ -7,8 +7,13 @@ import { drawCase } from '../../src/run/plans/swarm.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 
 export function raftSeed(profile: string, seed: number, mutant?: string): Case {
-  const drawn = drawCase(raftSystem, present(findProfile(raftSystem, profile), profile), seed, 'end',
-    mutant === undefined ? {} : { mutant });
+  const drawn = drawCase(
+    raftSystem,
+    present(findProfile(raftSystem, profile), profile),
+    seed,
+    'end',
+    mutant === undefined ? {} : { mutant },
+  );
   return { ...drawn, maxEvents: 4_000 };
 }
 

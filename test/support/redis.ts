@@ -36,14 +36,31 @@ export async function stopRedis(): Promise<void> {
 /** `more`: settings, as on its command line. It runs until `stopRedis`. */
 export async function startRedis(...more: readonly string[]): Promise<RedisServer> {
   const port = await freePort();
-  const args = ['--port', String(port), '--bind', '127.0.0.1', '--dir', folder(), '--save', '', '--appendonly', 'yes', '--appendfsync', 'always', ...more];
+  const args = [
+    '--port',
+    String(port),
+    '--bind',
+    '127.0.0.1',
+    '--dir',
+    folder(),
+    '--save',
+    '',
+    '--appendonly',
+    'yes',
+    '--appendfsync',
+    'always',
+    ...more,
+  ];
   let server = await started(args, port);
   const client = new Redis({ port, host: '127.0.0.1', lazyConnect: true, maxRetriesPerRequest: null });
   client.on('error', () => undefined);
   const running: RedisServer = {
-    url: `redis://127.0.0.1:${port}`, client,
+    url: `redis://127.0.0.1:${port}`,
+    client,
     stop: async () => killed(server),
-    freeze: () => { server.kill('SIGSTOP'); },
+    freeze: () => {
+      server.kill('SIGSTOP');
+    },
     restart: async (downMs) => {
       await killed(server);
       await sleep(downMs);
@@ -56,7 +73,7 @@ export async function startRedis(...more: readonly string[]): Promise<RedisServe
 
 /** Asks until the answer is yes. */
 export async function until(isSo: () => Promise<boolean>): Promise<void> {
-  while (!await isSo()) await sleep(50);
+  while (!(await isSo())) await sleep(50);
 }
 
 async function started(args: readonly string[], port: number): Promise<ChildProcess> {
@@ -64,9 +81,17 @@ async function started(args: readonly string[], port: number): Promise<ChildProc
   for (;;) {
     const probe = new Redis({ port, host: '127.0.0.1', lazyConnect: true, retryStrategy: () => null });
     let reason = '';
-    probe.on('error', (error) => { reason += String(error); });
+    probe.on('error', (error) => {
+      reason += String(error);
+    });
     // Any answer will do: it may want a password.
-    const isUp = await probe.connect().then(async () => probe.ping()).then(() => true, () => reason.includes('NOAUTH'));
+    const isUp = await probe
+      .connect()
+      .then(async () => probe.ping())
+      .then(
+        () => true,
+        () => reason.includes('NOAUTH'),
+      );
     probe.disconnect();
     if (isUp) return server;
     if (server.exitCode !== null) throw new Error(`redis-server ended with ${server.exitCode}`);

@@ -16,14 +16,26 @@ export const registerPlan: Plan = {
   nodes: [1, 2, 3],
   settings: { forward: true, resendUs: 10_000 },
   network: {
-    latency: { minUs: 100, medianUs: 500, tailPpm: 10_000, maxUs: 5_000 }, lossPpm: 0, duplicatePpm: 0,
-    cutLossPpm: 500_000, fifo: false, bandwidth: 0, held: false,
+    latency: { minUs: 100, medianUs: 500, tailPpm: 10_000, maxUs: 5_000 },
+    lossPpm: 0,
+    duplicatePpm: 0,
+    cutLossPpm: 500_000,
+    fifo: false,
+    bandwidth: 0,
+    held: false,
   },
   disk: { sync: { minUs: 500, medianUs: 2_000, tailPpm: 0, maxUs: 10_000 }, tornPpm: 500_000 },
   clocks: { driftPpm: {} },
   workload: {
-    clients: 4, loop: 'closed', pace: { minUs: 100, medianUs: 1_000, tailPpm: 0, maxUs: 10_000 }, timeoutUs: 50_000,
-    attempts: 4, backoffUs: 200, retryUnknown: true, latency: fixed(200), mix: { writePpm: 500_000 },
+    clients: 4,
+    loop: 'closed',
+    pace: { minUs: 100, medianUs: 1_000, tailPpm: 0, maxUs: 10_000 },
+    timeoutUs: 50_000,
+    attempts: 4,
+    backoffUs: 200,
+    retryUnknown: true,
+    latency: fixed(200),
+    mix: { writePpm: 500_000 },
   },
   faults: [],
   phases: { chaosUs: 100_000, calmUs: 1_000_000 },
@@ -36,8 +48,12 @@ export interface Chronicle {
 
 export function registerCase(plan: Partial<Plan> = {}, choices: Partial<ChoiceTable> = {}): Case {
   return {
-    formatVersion: 1, programVersion: 'test', plan: { ...registerPlan, ...plan },
-    choices: { fallback: 'seeded', overrides: {}, ...choices }, maxEvents: 100_000, stopAt: 'end',
+    formatVersion: 1,
+    programVersion: 'test',
+    plan: { ...registerPlan, ...plan },
+    choices: { fallback: 'seeded', overrides: {}, ...choices },
+    maxEvents: 100_000,
+    stopAt: 'end',
   };
 }
 
@@ -64,11 +80,19 @@ export function registerStorm(seed: number): Case {
     seed: `storm/${seed}`,
     settings: { forward: seed % 4 !== 0, resendUs: 5_000 },
     network: {
-      ...registerPlan.network, lossPpm: 50_000, duplicatePpm: 100_000, fifo: seed % 3 === 0,
+      ...registerPlan.network,
+      lossPpm: 50_000,
+      duplicatePpm: 100_000,
+      fifo: seed % 3 === 0,
       bandwidth: seed % 5 === 0 ? 50_000 : 0,
     },
     clocks: { driftPpm: { 2: 50_000, 3: -50_000 } },
-    workload: { ...registerPlan.workload, loop: seed % 2 === 0 ? 'open' : 'closed', timeoutUs: 8_000, retryUnknown: seed % 3 !== 1 },
+    workload: {
+      ...registerPlan.workload,
+      loop: seed % 2 === 0 ? 'open' : 'closed',
+      timeoutUs: 8_000,
+      retryUnknown: seed % 3 !== 1,
+    },
     faults: [
       { at: 5_000, type: 'crash', node: 1, downUs: 4_000 },
       { when: { point: 'write', nth: 5, side: 'after' }, type: 'crash', node: 'subject', downUs: 3_000 },

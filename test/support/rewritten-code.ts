@@ -5,7 +5,9 @@ import { assert } from '../../src/base/assert.ts';
 const programs = [
   function growsAndShrinks() {
     const seen = [1, 2, 3];
-    for (const each of seen) if (each === 1) seen.push(4, 5); else if (each === 4) seen.pop();
+    for (const each of seen)
+      if (each === 1) seen.push(4, 5);
+      else if (each === 4) seen.pop();
     return seen;
   },
   function closuresKeepTheirElement() {
@@ -58,7 +60,9 @@ const programs = [
   },
   function otherFunctionOfTheSameName() {
     const seen: boolean[] = [];
-    const assert = (condition: boolean, _message: string) => { seen.push(condition); };
+    const assert = (condition: boolean, _message: string) => {
+      seen.push(condition);
+    };
     assert(seen.length === 0, 'not empty');
     return seen;
   },

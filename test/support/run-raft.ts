@@ -26,14 +26,15 @@ export interface RaftRun {
 }
 
 /** `watch` sees the world's calls after the observer that makes the facts. */
-export function runRaft(
-  seed: number, raft: Protocol<Raft> = createRaft(rules), watch?: Observer<Raft>,
-): RaftRun {
+export function runRaft(seed: number, raft: Protocol<Raft> = createRaft(rules), watch?: Observer<Raft>): RaftRun {
   const plan = drawPlan(seed);
   const protocol: Protocol = raft;
   const settings = {
-    ...defaultSettings, heartbeatUs: 30_000, maxBatchEntries: seed % 3 === 0 ? 1 : 16,
-    preVote: seed % 4 === 0, checkQuorum: seed % 3 === 0,
+    ...defaultSettings,
+    heartbeatUs: 30_000,
+    maxBatchEntries: seed % 3 === 0 ? 1 : 16,
+    preVote: seed % 4 === 0,
+    checkQuorum: seed % 3 === 0,
   };
   let inspection: Inspection | undefined;
   const client = (number: number): ClientScript => ({ operation: (ordinal) => operation(number, ordinal) });
@@ -49,7 +50,10 @@ export function runRaft(
   return { inspection, events: simulator.moment.event };
 }
 
-const PROBES: readonly Json[] = [{ type: 'get', key: 'a' }, { type: 'put', key: 'a', value: 'probe' }];
+const PROBES: readonly Json[] = [
+  { type: 'get', key: 'a' },
+  { type: 'put', key: 'a', value: 'probe' },
+];
 
 function operation(client: number, ordinal: number): Json {
   const key = 'abc'.charAt(ordinal % 3);
@@ -64,26 +68,56 @@ function drawPlan(seed: number): Plan {
     const node = stream.between(1, nodes.length);
     const forUs = stream.between(10_000, 900_000);
     switch (stream.between(0, 7)) {
-      case 0: case 1: faults.push({ type: 'crash', node, downUs: forUs, at }); break;
-      case 2: faults.push({ type: 'isolate', node, mates: stream.between(0, 1), forUs, at }); break;
-      case 3: faults.push({ type: 'pause', node, forUs, at }); break;
-      case 4: faults.push({ type: 'slowDisk', node, extraUs: stream.between(1_000, 80_000), forUs, at }); break;
+      case 0:
+      case 1:
+        faults.push({ type: 'crash', node, downUs: forUs, at });
+        break;
+      case 2:
+        faults.push({ type: 'isolate', node, mates: stream.between(0, 1), forUs, at });
+        break;
+      case 3:
+        faults.push({ type: 'pause', node, forUs, at });
+        break;
+      case 4:
+        faults.push({ type: 'slowDisk', node, extraUs: stream.between(1_000, 80_000), forUs, at });
+        break;
       case 5:
         for (const each of nodes) faults.push({ type: 'crash', node: each, downUs: stream.between(1_000, 20_000), at });
         break;
-      case 6: faults.push({ type: 'cut', from: node, to: node % nodes.length + 1, forUs, at }); break;
-      default: faults.push({ type: 'clog', from: node, to: node % nodes.length + 1, forUs, at });
+      case 6:
+        faults.push({ type: 'cut', from: node, to: (node % nodes.length) + 1, forUs, at });
+        break;
+      default:
+        faults.push({ type: 'clog', from: node, to: (node % nodes.length) + 1, forUs, at });
     }
   }
   return {
-    seed: `run/${seed}`, system: 'raft', nodes, settings: {},
-    network: { latency: { minUs: 200, medianUs: 2_000, tailPpm: 50_000, maxUs: 400_000 }, lossPpm: 20_000,
-      duplicatePpm: 30_000, cutLossPpm: 500_000, fifo: false, bandwidth: 0, held: false },
+    seed: `run/${seed}`,
+    system: 'raft',
+    nodes,
+    settings: {},
+    network: {
+      latency: { minUs: 200, medianUs: 2_000, tailPpm: 50_000, maxUs: 400_000 },
+      lossPpm: 20_000,
+      duplicatePpm: 30_000,
+      cutLossPpm: 500_000,
+      fifo: false,
+      bandwidth: 0,
+      held: false,
+    },
     disk: { sync: { minUs: 100, medianUs: 1_500, tailPpm: 20_000, maxUs: 100_000 }, tornPpm: 300_000 },
     clocks: { driftPpm: {} },
-    workload: { clients: 3, loop: 'closed', pace: { minUs: 1_000, medianUs: 20_000, tailPpm: 0, maxUs: 200_000 },
-      timeoutUs: 300_000, attempts: 4, backoffUs: 10_000, retryUnknown: seed % 2 === 0,
-      latency: { minUs: 100, medianUs: 500, tailPpm: 0, maxUs: 5_000 }, mix: null },
+    workload: {
+      clients: 3,
+      loop: 'closed',
+      pace: { minUs: 1_000, medianUs: 20_000, tailPpm: 0, maxUs: 200_000 },
+      timeoutUs: 300_000,
+      attempts: 4,
+      backoffUs: 10_000,
+      retryUnknown: seed % 2 === 0,
+      latency: { minUs: 100, medianUs: 500, tailPpm: 0, maxUs: 5_000 },
+      mix: null,
+    },
     faults,
     phases: { chaosUs: CHAOS_US, calmUs: 20_000_000 },
   };

@@ -9,7 +9,9 @@ import { raftSystem } from '../../src/systems/raft/system.ts';
 export const MUTANT = 'no-uptodate';
 export const SEED = 6;
 
-const testCase = drawCase(raftSystem, present(raftSystem.profiles[0], 'the default profile'), SEED, 'rule', { mutant: MUTANT });
+const testCase = drawCase(raftSystem, present(raftSystem.profiles[0], 'the default profile'), SEED, 'rule', {
+  mutant: MUTANT,
+});
 const { digest, violations } = run(testCase, raftSystem);
 const { checker, signature } = present(violations[0], 'its violation');
 

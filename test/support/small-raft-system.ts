@@ -7,7 +7,7 @@ import type { System } from '../../src/system-interface/system.ts';
 import { type Command, type Message, type Small, smallContract, smallRaft } from './small-raft.ts';
 
 const say = (command: Command | null): string =>
-  (command === null ? 'no-op' : command.type === 'get' ? `get ${command.key}` : `put ${command.key}=${command.value}`);
+  command === null ? 'no-op' : command.type === 'get' ? `get ${command.key}` : `put ${command.key}=${command.value}`;
 
 const sayMessage = (message: Message): string => `${message.type} (term ${message.term})`;
 
@@ -19,29 +19,45 @@ function sayEvent(event: NodeEvent<Small>): string {
 
 const accept = (value: unknown): never => ({ ok: true, value }) as never;
 
-const PROBES: readonly Command[] = [{ type: 'get', key: 'a' }, { type: 'put', key: 'a', value: 'probe' }];
+const PROBES: readonly Command[] = [
+  { type: 'get', key: 'a' },
+  { type: 'put', key: 'a', value: 'probe' },
+];
 
-const workloadWith = (probes: readonly Command[]): ReturnType<System['workload']> => ({ ok: true, value: {
-  client: (client) => ({
-    operation: (number, draw): Command => {
-      const key = 'abc'.charAt(draw.below(3));
-      return draw.chance(500_000) ? { type: 'put', key, value: `${client}.${number}` } : { type: 'get', key };
-    },
-  }),
-  probes,
-} });
+const workloadWith = (probes: readonly Command[]): ReturnType<System['workload']> => ({
+  ok: true,
+  value: {
+    client: (client) => ({
+      operation: (number, draw): Command => {
+        const key = 'abc'.charAt(draw.below(3));
+        return draw.chance(500_000) ? { type: 'put', key, value: `${client}.${number}` } : { type: 'get', key };
+      },
+    }),
+    probes,
+  },
+});
 
 const smallRaftParts: ConsensusSystem<Small> = {
   name: 'small-raft',
   protocol: smallRaft(),
   contract: smallContract,
   timing: ({ timeoutUs }) => ({
-    heartbeatUs: timeoutUs / 5, electionTimeoutMinUs: timeoutUs, electionTimeoutMaxUs: 2 * timeoutUs, preVote: false, checkQuorum: false,
+    heartbeatUs: timeoutUs / 5,
+    electionTimeoutMinUs: timeoutUs,
+    electionTimeoutMaxUs: 2 * timeoutUs,
+    preVote: false,
+    checkQuorum: false,
   }),
-  mutants: [{
-    id: 'votes-twice', area: 'election', difficulty: 'easy', explanation: 'A node votes for every candidate.', source: 'Raft §5.2',
-    protocol: smallRaft(false),
-  }],
+  mutants: [
+    {
+      id: 'votes-twice',
+      area: 'election',
+      difficulty: 'easy',
+      explanation: 'A node votes for every candidate.',
+      source: 'Raft §5.2',
+      protocol: smallRaft(false),
+    },
+  ],
   workload: () => workloadWith(PROBES),
   points: {},
   messages: ['ask', 'vote', 'append', 'stored'],
@@ -56,14 +72,37 @@ const smallRaftParts: ConsensusSystem<Small> = {
     recoveryUs: ({ timeoutUs }) => 200 * timeoutUs,
     attacks: () => [],
   },
-  profiles: [{
-    name: 'default', description: 'Three or five nodes.', sizes: [3, 5], chaos: [10, 20],
-    faults: ['crash', 'pause', 'partition', 'one-way-cut', 'clog', 'slow-disk', 'fire-timer', 'loss', 'duplication', 'heavy-tail', 'torn-write'],
-  }],
+  profiles: [
+    {
+      name: 'default',
+      description: 'Three or five nodes.',
+      sizes: [3, 5],
+      chaos: [10, 20],
+      faults: [
+        'crash',
+        'pause',
+        'partition',
+        'one-way-cut',
+        'clog',
+        'slow-disk',
+        'fire-timer',
+        'loss',
+        'duplication',
+        'heavy-tail',
+        'torn-write',
+      ],
+    },
+  ],
   narrate: {
-    message: sayMessage, event: sayEvent, command: say,
-    effect: (effect) => (effect.type === 'send' && effect.message.type !== 'append' ? `sends ${sayMessage(effect.message)} to node ${effect.to}`
-      : effect.type === 'reply' ? `answers request ${effect.request}` : null),
+    message: sayMessage,
+    event: sayEvent,
+    command: say,
+    effect: (effect) =>
+      effect.type === 'send' && effect.message.type !== 'append'
+        ? `sends ${sayMessage(effect.message)} to node ${effect.to}`
+        : effect.type === 'reply'
+          ? `answers request ${effect.request}`
+          : null,
     record: (record) => JSON.stringify(record),
     state: ({ role, term, log }) => [`${role} of term ${term}, ${log.length} entries`],
   },

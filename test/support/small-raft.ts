@@ -4,7 +4,9 @@
 import type { NodeContract } from '../../src/facts/contract.ts';
 import type { Booted, Effect, NodeEvent, NodeId, Protocol, RequestId } from '../../src/protocol.ts';
 
-export type Command = { readonly type: 'put'; readonly key: string; readonly value: string } | { readonly type: 'get'; readonly key: string };
+export type Command =
+  | { readonly type: 'put'; readonly key: string; readonly value: string }
+  | { readonly type: 'get'; readonly key: string };
 
 interface Entry {
   readonly term: number;
@@ -15,11 +17,18 @@ interface Entry {
 export type Message =
   | { readonly type: 'ask'; readonly term: number; readonly lastIndex: number; readonly lastTerm: number }
   | { readonly type: 'vote'; readonly term: number; readonly isGranted: boolean }
-  | { readonly type: 'append'; readonly term: number; readonly previousIndex: number; readonly previousTerm: number;
-      readonly entries: readonly Entry[]; readonly commit: number }
+  | {
+      readonly type: 'append';
+      readonly term: number;
+      readonly previousIndex: number;
+      readonly previousTerm: number;
+      readonly entries: readonly Entry[];
+      readonly commit: number;
+    }
   | { readonly type: 'stored'; readonly term: number; readonly isOk: boolean; readonly index: number };
 
-export type Stored = { readonly term: number; readonly vote: NodeId | null } | { readonly index: number; readonly entry: Entry };
+export type Stored =
+  { readonly term: number; readonly vote: NodeId | null } | { readonly index: number; readonly entry: Entry };
 
 export interface Settings {
   readonly timeoutUs: number;
@@ -63,8 +72,21 @@ export function smallRaft(votesOnce = true): Protocol<Small> {
 
   function boot({ id, nodes, settings, recovered }: Parameters<Protocol<Small>['boot']>[0]): Booted<Small> {
     const state: State = {
-      id, nodes, timeoutUs: settings.timeoutUs, term: 0, vote: null, log: [], role: 'follower', leader: null, votes: [], commit: 0,
-      applied: 0, data: new Map(), matched: new Map(), next: new Map(), waiting: new Map(),
+      id,
+      nodes,
+      timeoutUs: settings.timeoutUs,
+      term: 0,
+      vote: null,
+      log: [],
+      role: 'follower',
+      leader: null,
+      votes: [],
+      commit: 0,
+      applied: 0,
+      data: new Map(),
+      matched: new Map(),
+      next: new Map(),
+      waiting: new Map(),
     };
     for (const record of recovered) {
       if ('type' in record) {
@@ -86,8 +108,12 @@ export function smallRaft(votesOnce = true): Protocol<Small> {
         if (event.timer === 'heartbeat' && state.role === 'leader') replicate(state, effects);
         if (event.timer === 'election') stand(state, effects);
         break;
-      case 'request': request(state, event.request, event.command, effects); break;
-      case 'message': receive(state, event.from, event.message, effects); break;
+      case 'request':
+        request(state, event.request, event.command, effects);
+        break;
+      case 'message':
+        receive(state, event.from, event.message, effects);
+        break;
       case 'resumed':
         if (event.signal.term !== state.term) break;
         if (event.signal.index === null) countVote(state, state.id, effects);
@@ -100,9 +126,18 @@ export function smallRaft(votesOnce = true): Protocol<Small> {
     effects.push(electionTimer(state));
     if (state.role === 'leader') return;
     Object.assign(state, { term: state.term + 1, vote: state.id, role: 'candidate', leader: null, votes: [] });
-    const ask: Message = { type: 'ask', term: state.term, lastIndex: state.log.length, lastTerm: termAt(state, state.log.length) };
+    const ask: Message = {
+      type: 'ask',
+      term: state.term,
+      lastIndex: state.log.length,
+      lastTerm: termAt(state, state.log.length),
+    };
     const asks = others(state).map((to): Effect<Small> => ({ type: 'send', to, message: ask }));
-    effects.push({ type: 'persist', delta: [hardState(state)], then: [{ type: 'resume', signal: { term: state.term, index: null } }, ...asks] });
+    effects.push({
+      type: 'persist',
+      delta: [hardState(state)],
+      then: [{ type: 'resume', signal: { term: state.term, index: null } }, ...asks],
+    });
   }
 
   function countVote(state: State, from: NodeId, effects: Effects): void {
@@ -119,14 +154,22 @@ export function smallRaft(votesOnce = true): Protocol<Small> {
   function propose(state: State, command: Command | null, effects: Effects): void {
     const entry = { term: state.term, command };
     const index = state.log.push(entry);
-    effects.push({ type: 'persist', delta: [{ index, entry }], then: [{ type: 'resume', signal: { term: state.term, index } }] });
+    effects.push({
+      type: 'persist',
+      delta: [{ index, entry }],
+      then: [{ type: 'resume', signal: { term: state.term, index } }],
+    });
     replicate(state, effects);
   }
 
   function request(state: State, from: RequestId, command: Command, effects: Effects): void {
     if (state.role !== 'leader') {
       const { leader, id } = state;
-      effects.push({ type: 'reply', request: from, answer: { type: 'redirect', ...(leader === null || leader === id ? {} : { to: leader }) } });
+      effects.push({
+        type: 'reply',
+        request: from,
+        answer: { type: 'redirect', ...(leader === null || leader === id ? {} : { to: leader }) },
+      });
       return;
     }
     propose(state, command, effects);
@@ -141,9 +184,11 @@ export function smallRaft(votesOnce = true): Protocol<Small> {
     }
     switch (message.type) {
       case 'ask': {
-        const isBehind = message.lastTerm < termAt(state, state.log.length)
-          || (message.lastTerm === termAt(state, state.log.length) && message.lastIndex < state.log.length);
-        const isGranted = message.term === state.term && !isBehind && (state.vote === null || state.vote === from || !votesOnce);
+        const isBehind =
+          message.lastTerm < termAt(state, state.log.length) ||
+          (message.lastTerm === termAt(state, state.log.length) && message.lastIndex < state.log.length);
+        const isGranted =
+          message.term === state.term && !isBehind && (state.vote === null || state.vote === from || !votesOnce);
         if (isGranted) {
           state.vote = from;
           effects.push(electionTimer(state));
@@ -154,7 +199,9 @@ export function smallRaft(votesOnce = true): Protocol<Small> {
       case 'vote':
         if (message.isGranted && message.term === state.term) countVote(state, from, effects);
         break;
-      case 'append': append(state, from, message, effects); return;
+      case 'append':
+        append(state, from, message, effects);
+        return;
       case 'stored':
         if (state.role !== 'leader' || message.term !== state.term) break;
         if (message.isOk) match(state, from, message.index, effects);
@@ -194,10 +241,15 @@ export function smallRaft(votesOnce = true): Protocol<Small> {
   }
 
   return {
-    boot, step,
+    boot,
+    step,
     bytes: () => 50,
-    fingerprint: (message, sink) => { sink.word(message.type.length + 8 * message.term); },
-    fingerprintRecord: (record, sink) => { sink.word('term' in record ? -record.term : record.index); },
+    fingerprint: (message, sink) => {
+      sink.word(message.type.length + 8 * message.term);
+    },
+    fingerprintRecord: (record, sink) => {
+      sink.word('term' in record ? -record.term : record.index);
+    },
   };
 }
 
@@ -217,8 +269,12 @@ function replicate(state: State, effects: Effects, to: readonly NodeId[] = other
   for (const node of to) {
     const previousIndex = (state.next.get(node) ?? 1) - 1;
     const message: Message = {
-      type: 'append', term: state.term, previousIndex, previousTerm: termAt(state, previousIndex),
-      entries: state.log.slice(previousIndex, previousIndex + 100), commit: state.commit,
+      type: 'append',
+      term: state.term,
+      previousIndex,
+      previousTerm: termAt(state, previousIndex),
+      entries: state.log.slice(previousIndex, previousIndex + 100),
+      commit: state.commit,
     };
     effects.push({ type: 'send', to: node, message });
   }
@@ -240,12 +296,13 @@ function apply(state: State, commit: number, effects: Effects): void {
     const index = ++state.applied;
     if (command?.type === 'put') state.data.set(command.key, command.value);
     let stateHash = 0;
-    for (const text of [...state.data].flat()) for (const letter of text) stateHash = (stateHash * 31 + letter.charCodeAt(0)) | 0;
+    for (const text of [...state.data].flat())
+      for (const letter of text) stateHash = (stateHash * 31 + letter.charCodeAt(0)) | 0;
     if (command !== null) effects.push({ type: 'apply', index, command, stateHash });
     const request = state.waiting.get(index);
     if (request === undefined || command === null) continue;
     state.waiting.delete(index);
-    const value = command.type === 'get' ? state.data.get(command.key) ?? null : null;
+    const value = command.type === 'get' ? (state.data.get(command.key) ?? null) : null;
     effects.push({ type: 'reply', request, answer: { type: 'ok', result: { index, value } } });
   }
 }
@@ -266,17 +323,39 @@ function termAt({ log }: State, index: number): number {
 export const smallContract: NodeContract<Small> = {
   members: ({ nodes }) => ({ voters: nodes, oldVoters: null, learners: [] }),
   view: (state) => ({
-    get currentTerm() { return state.term; },
-    get votedFor() { return state.vote; },
-    get role() { return state.role; },
-    get leader() { return state.leader; },
-    get commitIndex() { return state.commit; },
-    get lastApplied() { return state.applied; },
-    get votesGranted() { return state.votes; },
-    log: { baseIndex: 0, baseTerm: 0, get lastIndex() { return state.log.length; }, entryAt: (index) => state.log[index - 1] as Entry },
+    get currentTerm() {
+      return state.term;
+    },
+    get votedFor() {
+      return state.vote;
+    },
+    get role() {
+      return state.role;
+    },
+    get leader() {
+      return state.leader;
+    },
+    get commitIndex() {
+      return state.commit;
+    },
+    get lastApplied() {
+      return state.applied;
+    },
+    get votesGranted() {
+      return state.votes;
+    },
+    log: {
+      baseIndex: 0,
+      baseTerm: 0,
+      get lastIndex() {
+        return state.log.length;
+      },
+      entryAt: (index) => state.log[index - 1] as Entry,
+    },
   }),
   omits: ['configuration', 'snapshots', 'progress'],
-  record: (record) => ('entry' in record ? { type: 'append', ...record } : { type: 'hardState', term: record.term, votedFor: record.vote }),
+  record: (record) =>
+    'entry' in record ? { type: 'append', ...record } : { type: 'hardState', term: record.term, votedFor: record.vote },
   message(message) {
     if (message.type === 'ask') return { type: 'voteRequest' };
     if (message.type === 'vote') return message.isGranted ? { type: 'vote', term: message.term } : null;
@@ -284,8 +363,15 @@ export const smallContract: NodeContract<Small> = {
     return { type: 'acknowledgement', term: message.term, matchIndex: message.isOk ? message.index : null };
   },
   request: (command) => ({
-    kind: 'operation', way: 'log', session: 0, sequence: 0, atLeast: 0,
-    call: command.type === 'get' ? { type: 'read', key: command.key } : { type: 'write', key: command.key, value: command.value },
+    kind: 'operation',
+    way: 'log',
+    session: 0,
+    sequence: 0,
+    atLeast: 0,
+    call:
+      command.type === 'get'
+        ? { type: 'read', key: command.key }
+        : { type: 'write', key: command.key, value: command.value },
   }),
   result: (result) => result,
 };

@@ -40,8 +40,11 @@ export function storm(rules: Rules, seed: number, steps = 3000): Storm {
   const size = 3 + draw(3);
   const ids = Array.from({ length: size }, (_, i) => i + 1);
   const settings = {
-    maxBatchEntries: 1 + draw(3), maxInFlight: 1 + draw(4), noOp: draw(2) === 0,
-    preVote: draw(2) === 0, checkQuorum: draw(2) === 0,
+    maxBatchEntries: 1 + draw(3),
+    maxInFlight: 1 + draw(4),
+    noOp: draw(2) === 0,
+    preVote: draw(2) === 0,
+    checkQuorum: draw(2) === 0,
   };
   const nodes = ids.map((id) => new TestNode({ id, nodes: ids, settings, rules }));
   for (const node of nodes) node.slowDisk = true;
@@ -73,8 +76,12 @@ export function storm(rules: Rules, seed: number, steps = 3000): Storm {
  * between two disturbances, and fail often enough.
  */
 function disturb(
-  node: TestNode, nodes: readonly TestNode[], flights: Flight[], isCut: (flight: Flight) => boolean,
-  draw: (bound: number) => number, step: number,
+  node: TestNode,
+  nodes: readonly TestNode[],
+  flights: Flight[],
+  isCut: (flight: Flight) => boolean,
+  draw: (bound: number) => number,
+  step: number,
 ): void {
   const dice = draw(1000);
   if (dice < 5) node.fire('election');

@@ -27,7 +27,7 @@ export function timeline(...lines: readonly string[]): ValueHistory {
     .sort((one, other) => one.first - other.first || one.operation.process - other.operation.process);
   const events = drawn.flatMap(({ operation, first, last }, number) => [
     { event: number, column: first },
-    ...operation.isOpen ? [] : [{ event: ~number, column: last + 0.5 }],
+    ...(operation.isOpen ? [] : [{ event: ~number, column: last + 0.5 }]),
   ]);
   return {
     operations: drawn.map(({ operation }) => operation),
@@ -40,9 +40,13 @@ export function drawnAs({ input, output, isOpen }: ValueOperation): string {
   const key = input.key === '' ? '' : `${input.key}.`;
   const end = isOpen ? '?' : '';
   switch (input.type) {
-    case 'read': return `${key}r${output ?? '_'}${end}`;
-    case 'write': case 'append': return `${key}${at(input.type, 0)}${input.value ?? '_'}${end}`;
-    case 'delete': return `${key}d${end}`;
+    case 'read':
+      return `${key}r${output ?? '_'}${end}`;
+    case 'write':
+    case 'append':
+      return `${key}${at(input.type, 0)}${input.value ?? '_'}${end}`;
+    case 'delete':
+      return `${key}d${end}`;
     case 'cas': {
       const verb = output === false ? 'f' : 'c';
       return `${key}${verb}${input.expected ?? '_'}>${input.value ?? '_'}${end}`;
@@ -64,11 +68,17 @@ function readDrawn(match: RegExpExecArray, process: number): Drawn {
 function meaning(key: string, verb: string, text: string, newValue: string): [Call, Answer] {
   const value = text === '_' ? null : text;
   switch (verb) {
-    case 'w': return [{ type: 'write', key, value }, null];
-    case 'a': return [{ type: 'append', key, value }, null];
-    case 'r': return [{ type: 'read', key }, value];
-    case 'd': return [{ type: 'delete', key }, null];
-    case 'c': return [{ type: 'cas', key, expected: value, value: newValue }, true];
-    default: return [{ type: 'cas', key, expected: value, value: newValue }, false];
+    case 'w':
+      return [{ type: 'write', key, value }, null];
+    case 'a':
+      return [{ type: 'append', key, value }, null];
+    case 'r':
+      return [{ type: 'read', key }, value];
+    case 'd':
+      return [{ type: 'delete', key }, null];
+    case 'c':
+      return [{ type: 'cas', key, expected: value, value: newValue }, true];
+    default:
+      return [{ type: 'cas', key, expected: value, value: newValue }, false];
   }
 }

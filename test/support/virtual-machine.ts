@@ -81,7 +81,11 @@ export function lines(...texts: readonly string[]): Uint8Array {
 }
 
 /** Starts the program, feeds the lines one by one, ends its input, and lets it run for a minute. */
-export function runProgram(program: Program, input: readonly string[], machine = new TestMachine()): { machine: TestMachine; exitCode: number | null } {
+export function runProgram(
+  program: Program,
+  input: readonly string[],
+  machine = new TestMachine(),
+): { machine: TestMachine; exitCode: number | null } {
   const process = program.start(machine);
   for (const line of input) process.read(lines(line));
   process.read(null);

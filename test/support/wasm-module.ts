@@ -41,28 +41,85 @@ export const store = (address: number, value: Bytes): Bytes => [...i32(address),
 export const add = (one: Bytes, other: Bytes): Bytes => [...one, ...other, 0x6a];
 const parameter = (index: number): Bytes => [0x20, index];
 /** Copies bytes to the answer, and returns their number. */
-const answer = (from: number, length: number): Bytes => [...parameter(2), ...i32(from), ...i32(length), 0xfc, 0x0a, 0, 0, ...i32(length), RETURN];
-const ifEventIs = (event: number, then: Bytes): Bytes => [...parameter(0), 0x2d, 0, 0, ...i32(event), 0x46, 0x04, 0x40, ...then, END];
+const answer = (from: number, length: number): Bytes => [
+  ...parameter(2),
+  ...i32(from),
+  ...i32(length),
+  0xfc,
+  0x0a,
+  0,
+  0,
+  ...i32(length),
+  RETURN,
+];
+const ifEventIs = (event: number, then: Bytes): Bytes => [
+  ...parameter(0),
+  0x2d,
+  0,
+  0,
+  ...i32(event),
+  0x46,
+  0x04,
+  0x40,
+  ...then,
+  END,
+];
 
-export function wasmModule({ onTick = [], imports = [], names = {}, unused = 0 }: ModuleOptions = {}): Uint8Array<ArrayBuffer> {
+export function wasmModule({
+  onTick = [],
+  imports = [],
+  names = {},
+  unused = 0,
+}: ModuleOptions = {}): Uint8Array<ArrayBuffer> {
   const description = [...word(WIRE_VERSION), ...word(4), ...text('idle').slice(1), ...word(0), 0, 0, 1];
-  const callBody = [...ifEventIs(EVENT.describe, answer(DESCRIPTION, description.length)), ...ifEventIs(EVENT.tick, onTick), ...answer(STATUS, STATUS_BYTES)];
+  const callBody = [
+    ...ifEventIs(EVENT.describe, answer(DESCRIPTION, description.length)),
+    ...ifEventIs(EVENT.tick, onTick),
+    ...answer(STATUS, STATUS_BYTES),
+  ];
   // The address of the free memory is at 0.
   const allocateBody = [...load(0), ...store(0, add(load(0), parameter(0)))];
   const { memory = 'memory', call: callName = 'whitewater_call', allocate = 'whitewater_allocate' } = names;
-  const exports = ([[memory, 2, 0], [callName, 0, imports.length], [allocate, 0, imports.length + 1]] as const).filter(([name]) => name !== '');
+  const exports = (
+    [
+      [memory, 2, 0],
+      [callName, 0, imports.length],
+      [allocate, 0, imports.length + 1],
+    ] as const
+  ).filter(([name]) => name !== '');
   const data = (address: number, bytes: Bytes): Bytes => [0, ...i32(address), END, ...unsigned(bytes.length), ...bytes];
   const types = Object.keys(TYPES);
   return new Uint8Array([
-    0, 0x61, 0x73, 0x6d, 1, 0, 0, 0,
-    ...section(1, Object.values(TYPES).map((parameters) => [0x60, parameters.length, ...parameters, 1, I32])),
-    ...section(2, imports.map(([module, name, type]) => [...text(module), ...text(name), 0, types.indexOf(type)])),
+    0,
+    0x61,
+    0x73,
+    0x6d,
+    1,
+    0,
+    0,
+    0,
+    ...section(
+      1,
+      Object.values(TYPES).map((parameters) => [0x60, parameters.length, ...parameters, 1, I32]),
+    ),
+    ...section(
+      2,
+      imports.map(([module, name, type]) => [...text(module), ...text(name), 0, types.indexOf(type)]),
+    ),
     ...section(3, [[0], [1]]),
     ...section(5, [[0, 2]]),
-    ...section(7, exports.map(([name, kind, index]) => [...text(name), kind, index])),
-    ...section(10, [callBody, allocateBody].map((code) => [...unsigned(code.length + 2), 0, ...code, END])),
+    ...section(
+      7,
+      exports.map(([name, kind, index]) => [...text(name), kind, index]),
+    ),
+    ...section(
+      10,
+      [callBody, allocateBody].map((code) => [...unsigned(code.length + 2), 0, ...code, END]),
+    ),
     ...section(11, [
-      data(0, word(FREE)), data(DESCRIPTION, description), data(TEXT, [...word(TEXT + 8), ...word(12), ...text('out of ideas').slice(1)]),
+      data(0, word(FREE)),
+      data(DESCRIPTION, description),
+      data(TEXT, [...word(TEXT + 8), ...word(12), ...text('out of ideas').slice(1)]),
       [1, ...unsigned(unused), ...Array<number>(unused).fill(0)],
     ]),
   ]);

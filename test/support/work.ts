@@ -12,7 +12,14 @@ import { run } from '../../src/run/run.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 
 const counts = {
-  'queue entries': 0, 'steps of nodes': 0, 'effects': 0, 'messages': 0, 'random draws': 0, 'digest words': 0, 'facts': 0, 'listener calls': 0,
+  'queue entries': 0,
+  'steps of nodes': 0,
+  'effects': 0,
+  'messages': 0,
+  'random draws': 0,
+  'digest words': 0,
+  'facts': 0,
+  'listener calls': 0,
 };
 type Work = typeof counts;
 type Call = (...values: readonly unknown[]) => unknown;
@@ -22,7 +29,9 @@ const observer: Observer = {
     counts['steps of nodes']++;
     counts.effects += lengthWithThen(effects);
   },
-  sent: () => { counts.messages++; },
+  sent: () => {
+    counts.messages++;
+  },
 };
 
 /** Returns averages over all events of these runs. */
@@ -57,14 +66,17 @@ function lengthWithThen(effects: readonly Effect[]): number {
 function replaced(owner: object, method: string, wrap: (original: Call) => Call): () => void {
   const original = Reflect.get(owner, method) as Call;
   Reflect.set(owner, method, wrap(original));
-  return () => { Reflect.set(owner, method, original); };
+  return () => {
+    Reflect.set(owner, method, original);
+  };
 }
 
 function counting(name: keyof Work): (original: Call) => Call {
-  return (original) => function counted(this: unknown, ...values) {
-    counts[name]++;
-    return original.call(this, ...values);
-  };
+  return (original) =>
+    function counted(this: unknown, ...values) {
+      counts[name]++;
+      return original.call(this, ...values);
+    };
 }
 
 /** Counts each fact that has listeners, and each call of a listener. */

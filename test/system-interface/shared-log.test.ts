@@ -21,31 +21,36 @@ function shown({ log, first, entries }: Seen): readonly (string | undefined)[] {
 
 const change = fc.record({
   /** How many of the last entries go, how many come, and how many of the first are compacted. */
-  cut: fc.nat({ max: 4 }), append: fc.nat({ max: 5 }), compact: fc.nat({ max: 2 }), again: fc.boolean(),
+  cut: fc.nat({ max: 4 }),
+  append: fc.nat({ max: 5 }),
+  compact: fc.nat({ max: 2 }),
+  again: fc.boolean(),
 });
 
 test('every version shows what the log was then, after any number of truncations, appends and compactions', () => {
-  fc.assert(fc.property(fc.array(change, { maxLength: 40 }), (changes) => {
-    let first = 1;
-    let entries: readonly string[] = [];
-    let log = new SharedLog<string>(1);
-    const versions: Seen[] = [];
-    changes.forEach(({ cut, append, compact, again }, step) => {
-      const kept = entries.slice(0, Math.max(0, entries.length - cut));
-      // Sometimes what comes is what was there: an old leader sends its entries once more.
-      const coming = again ? entries.slice(kept.length) : Array.from({ length: append }, (_, i) => `${step}.${i}`);
-      const changedFrom = first + kept.length;
-      const all = [...kept, ...coming];
-      const gone = Math.min(compact, all.length);
-      first += gone;
-      entries = all.slice(gone);
-      const from = Math.max(first, changedFrom);
-      const last = first + entries.length - 1;
-      if (from <= last) log = log.changed(from, last, first, textAt(entries, first));
-      versions.push({ log, first, entries });
-    });
-    for (const version of versions) expect(shown(version)).toEqual(version.entries);
-  }));
+  fc.assert(
+    fc.property(fc.array(change, { maxLength: 40 }), (changes) => {
+      let first = 1;
+      let entries: readonly string[] = [];
+      let log = new SharedLog<string>(1);
+      const versions: Seen[] = [];
+      changes.forEach(({ cut, append, compact, again }, step) => {
+        const kept = entries.slice(0, Math.max(0, entries.length - cut));
+        // Sometimes what comes is what was there: an old leader sends its entries once more.
+        const coming = again ? entries.slice(kept.length) : Array.from({ length: append }, (_, i) => `${step}.${i}`);
+        const changedFrom = first + kept.length;
+        const all = [...kept, ...coming];
+        const gone = Math.min(compact, all.length);
+        first += gone;
+        entries = all.slice(gone);
+        const from = Math.max(first, changedFrom);
+        const last = first + entries.length - 1;
+        if (from <= last) log = log.changed(from, last, first, textAt(entries, first));
+        versions.push({ log, first, entries });
+      });
+      for (const version of versions) expect(shown(version)).toEqual(version.entries);
+    }),
+  );
 });
 
 test('what is only appended, or said again, is shared', () => {

@@ -11,8 +11,11 @@ const SEEDS = Array.from({ length: 100 }, (_, i) => i + 1);
 
 /** The first seed in which the checker finds the mutant. */
 function firstKill(mutant: string, checker: string): number {
-  return SEEDS.find((seed) => run(registerSeed(seed, mutant), registerSystem).violations
-    .some((violation) => violation.checker === checker)) ?? Infinity;
+  return (
+    SEEDS.find((seed) =>
+      run(registerSeed(seed, mutant), registerSystem).violations.some((violation) => violation.checker === checker),
+    ) ?? Infinity
+  );
 }
 
 describe('a campaign on the register', () => {
@@ -49,56 +52,78 @@ function judged(tell: (observer: Required<Observer>) => void): readonly Violatio
 
 const ok = (version: number, value: string) => ({ type: 'ok', result: { version, value } }) as const;
 const fresh = registerProtocol.boot({
-  id: 1, nodes: [1, 2], settings: { forward: true, resendUs: 1 }, recovered: [], nowUs: 0, wallUs: 0,
+  id: 1,
+  nodes: [1, 2],
+  settings: { forward: true, resendUs: 1 },
+  recovered: [],
+  nowUs: 0,
+  wallUs: 0,
 });
 const state: unknown = fresh.ok ? fresh.state : null;
 
 describe('no-lost-write', () => {
   test('accepts a primary that comes up with what it has acknowledged, and more', () => {
-    expect(judged((told) => {
-      told.replied(1, 1, ok(1, 'a'));
-      told.booted(1, state, [{ value: 'a' }, { value: 'b' }]);
-    })).toEqual([]);
+    expect(
+      judged((told) => {
+        told.replied(1, 1, ok(1, 'a'));
+        told.booted(1, state, [{ value: 'a' }, { value: 'b' }]);
+      }),
+    ).toEqual([]);
   });
 
-  test.each([[[]], [[{ value: 'x' }]], [[{ type: 'damaged', synced: false }]]])('rejects one that comes up with %j', (journal) => {
-    const [violation, ...others] = judged((told) => {
-      told.replied(2, 1, ok(1, 'a'));
-      told.booted(1, state, journal);
-      told.booted(1, state, journal);
-    });
-    expect(violation).toMatchObject({ checker: 'no-lost-write', class: 'outcome', clause: 'lost', node: 1, event: 6, timeUs: 5 });
-    expect(others).toEqual([]);
-  });
+  test.each([[[]], [[{ value: 'x' }]], [[{ type: 'damaged', synced: false }]]])(
+    'rejects one that comes up with %j',
+    (journal) => {
+      const [violation, ...others] = judged((told) => {
+        told.replied(2, 1, ok(1, 'a'));
+        told.booted(1, state, journal);
+        told.booted(1, state, journal);
+      });
+      expect(violation).toMatchObject({
+        checker: 'no-lost-write',
+        class: 'outcome',
+        clause: 'lost',
+        node: 1,
+        event: 6,
+        timeUs: 5,
+      });
+      expect(others).toEqual([]);
+    },
+  );
 });
 
 describe('single-copy', () => {
   test('accepts a read that overlaps a write and sees the value before it', () => {
-    expect(judged((told) => {
-      told.invoked(1, 1, { type: 'write', value: 'a' });
-      told.invoked(2, 1, { type: 'read' });
-      told.returned(1, 1, ok(1, 'a'));
-      told.returned(2, 1, ok(0, ''));
-    })).toEqual([]);
+    expect(
+      judged((told) => {
+        told.invoked(1, 1, { type: 'write', value: 'a' });
+        told.invoked(2, 1, { type: 'read' });
+        told.returned(1, 1, ok(1, 'a'));
+        told.returned(2, 1, ok(0, ''));
+      }),
+    ).toEqual([]);
   });
 
   test('rejects a read that begins after a write has ended and sees the value before it', () => {
-    expect(judged((told) => {
-      told.invoked(1, 1, { type: 'write', value: 'a' });
-      told.returned(1, 1, ok(1, 'a'));
-      told.invoked(2, 1, { type: 'read' });
-      told.returned(2, 1, ok(0, ''));
-    })).toMatchObject([{ checker: 'single-copy', class: 'client', clause: 'went-back' }]);
+    expect(
+      judged((told) => {
+        told.invoked(1, 1, { type: 'write', value: 'a' });
+        told.returned(1, 1, ok(1, 'a'));
+        told.invoked(2, 1, { type: 'read' });
+        told.returned(2, 1, ok(0, ''));
+      }),
+    ).toMatchObject([{ checker: 'single-copy', class: 'client', clause: 'went-back' }]);
   });
 
   test('rejects a version with two values, and a value with two versions', () => {
     type Seen = readonly [version: number, value: string];
-    const seen = (...results: readonly Seen[]): readonly Violation[] => judged((told) => {
-      results.forEach(([version, value], i) => {
-        told.invoked(1, i + 1, { type: 'read' });
-        told.returned(1, i + 1, ok(version, value));
+    const seen = (...results: readonly Seen[]): readonly Violation[] =>
+      judged((told) => {
+        results.forEach(([version, value], i) => {
+          told.invoked(1, i + 1, { type: 'read' });
+          told.returned(1, i + 1, ok(version, value));
+        });
       });
-    });
     expect(seen([1, 'a'], [1, 'b'])).toMatchObject([{ clause: 'two-values' }]);
     expect(seen([1, 'a'], [2, 'a'])).toMatchObject([{ clause: 'two-versions' }]);
     expect(seen([1, 'a'], [2, 'b'], [2, 'b'])).toEqual([]);
@@ -120,20 +145,40 @@ describe('serves-again', () => {
 
 describe('the register', () => {
   test('refuses a journal in which what was durable is damaged, but not one with a torn end', () => {
-    const boot = (synced: boolean): boolean => registerProtocol.boot({
-      id: 1, nodes: [1], settings: { forward: true, resendUs: 1 }, recovered: [{ value: 'a' }, { type: 'damaged', synced }],
-      nowUs: 0, wallUs: 0,
-    }).ok;
+    const boot = (synced: boolean): boolean =>
+      registerProtocol.boot({
+        id: 1,
+        nodes: [1],
+        settings: { forward: true, resendUs: 1 },
+        recovered: [{ value: 'a' }, { type: 'damaged', synced }],
+        nowUs: 0,
+        wallUs: 0,
+      }).ok;
     expect([boot(true), boot(false)]).toEqual([false, true]);
   });
 
   test('parses what is its own, and says what is wrong with the rest', () => {
-    expect(registerSystem.parseSettings({ forward: true, resendUs: 0 })).toMatchObject({ ok: false, problems: [{ path: 'resendUs', value: 0 }] });
-    expect(registerSystem.parseCommand({ type: 'write', value: 'a' })).toEqual({ ok: true, value: { type: 'write', value: 'a' } });
+    expect(registerSystem.parseSettings({ forward: true, resendUs: 0 })).toMatchObject({
+      ok: false,
+      problems: [{ path: 'resendUs', value: 0 }],
+    });
+    expect(registerSystem.parseCommand({ type: 'write', value: 'a' })).toEqual({
+      ok: true,
+      value: { type: 'write', value: 'a' },
+    });
     expect(registerSystem.parseCommand({ type: 'burn' }).ok).toBe(false);
-    expect(registerSystem.parseJournal([{ value: 'a' }, { value: 7 }], [1])).toMatchObject({ ok: false, problems: [{ path: '[1].value', value: 7 }] });
-    expect(registerSystem.parseJournal([{ value: 'a' }, { value: 'a' }], [1])).toMatchObject({ ok: false, problems: [{ path: '[1].value', value: 'a' }] });
-    expect(registerSystem.parseJournal([{ value: 'a' }, { value: 'b' }], [1])).toEqual({ ok: true, value: [{ value: 'a' }, { value: 'b' }] });
+    expect(registerSystem.parseJournal([{ value: 'a' }, { value: 7 }], [1])).toMatchObject({
+      ok: false,
+      problems: [{ path: '[1].value', value: 7 }],
+    });
+    expect(registerSystem.parseJournal([{ value: 'a' }, { value: 'a' }], [1])).toMatchObject({
+      ok: false,
+      problems: [{ path: '[1].value', value: 'a' }],
+    });
+    expect(registerSystem.parseJournal([{ value: 'a' }, { value: 'b' }], [1])).toEqual({
+      ok: true,
+      value: [{ value: 'a' }, { value: 'b' }],
+    });
     expect(registerSystem.workload({ writePpm: -1 }).ok).toBe(false);
   });
 
@@ -148,15 +193,26 @@ describe('the register', () => {
     const { narrate } = registerSystem;
     const lines: string[] = [];
     const changes = narrate.changes();
-    run(registerCase(), registerSystem, [() => ({
-      stepped(node, event, effects, after) {
-        lines.push(narrate.event(event), ...effects.flatMap((effect) => narrate.effect(effect) ?? []));
-        lines.push(...changes.tell(node, after).flatMap(({ text }) => text ?? []), ...narrate.state(after));
-      },
-    })]);
-    for (const words of [/^is asked: write "\d+\.\d+"$/, /^forwards "read" \(request \d+\), to node 1$/, /^writes "\d+\.\d+"$/,
-      /^answers: ".*"$/, /^now holds ".*", version \d+$/, /^primary, holds ".*" \(version \d+\)$/]) {
-      expect(lines.some((line) => words.test(line)), String(words)).toBe(true);
+    run(registerCase(), registerSystem, [
+      () => ({
+        stepped(node, event, effects, after) {
+          lines.push(narrate.event(event), ...effects.flatMap((effect) => narrate.effect(effect) ?? []));
+          lines.push(...changes.tell(node, after).flatMap(({ text }) => text ?? []), ...narrate.state(after));
+        },
+      }),
+    ]);
+    for (const words of [
+      /^is asked: write "\d+\.\d+"$/,
+      /^forwards "read" \(request \d+\), to node 1$/,
+      /^writes "\d+\.\d+"$/,
+      /^answers: ".*"$/,
+      /^now holds ".*", version \d+$/,
+      /^primary, holds ".*" \(version \d+\)$/,
+    ]) {
+      expect(
+        lines.some((line) => words.test(line)),
+        String(words),
+      ).toBe(true);
     }
     expect(lines.filter((line) => line.includes('undefined') || line.includes('[object'))).toEqual([]);
   });
@@ -165,7 +221,16 @@ describe('the register', () => {
 /** Pauses a node the first time that the point is reached. */
 function strike(point: string): { readonly outcome: ReturnType<typeof run>; readonly struck: number } {
   let struck = 0;
-  const outcome = run(registerCase({ faults: [{ type: 'pause', node: 'subject', forUs: 100, when: { point, nth: 1, side: 'after' } }] }),
-    registerSystem, [() => ({ fault: () => { struck++; } })]);
+  const outcome = run(
+    registerCase({ faults: [{ type: 'pause', node: 'subject', forUs: 100, when: { point, nth: 1, side: 'after' } }] }),
+    registerSystem,
+    [
+      () => ({
+        fault: () => {
+          struck++;
+        },
+      }),
+    ],
+  );
   return { outcome, struck };
 }

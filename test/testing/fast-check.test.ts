@@ -24,14 +24,19 @@ interface Found {
 }
 
 function counterexample(
-  options: PlanOptions, holds: (drawn: TestPlan) => boolean, more: fc.Parameters<[TestPlan]> = {},
+  options: PlanOptions,
+  holds: (drawn: TestPlan) => boolean,
+  more: fc.Parameters<[TestPlan]> = {},
 ): Found {
   const failed: TestPlan[] = [];
-  const details = fc.check(fc.property(plan(options), (drawn) => {
-    const held = holds(drawn);
-    if (!held) failed.push(drawn);
-    return held;
-  }), { seed: 7, ...more });
+  const details = fc.check(
+    fc.property(plan(options), (drawn) => {
+      const held = holds(drawn);
+      if (!held) failed.push(drawn);
+      return held;
+    }),
+    { seed: 7, ...more },
+  );
   return { failed, smallest: present(details.counterexample?.[0], 'the property fails'), details };
 }
 
@@ -62,7 +67,9 @@ describe('the Plans of fast-check', () => {
 
   test('are refused for names that nothing has, with those that were meant', () => {
     expect(() => plan({ profile: 'crash' })).toThrow('raft has no such profile: crash, did you mean crashes?');
-    expect(() => plan({ mutant: 'vote-not-persist' })).toThrow(/raft has no mutant: vote-not-persist, did you mean vote-not-persisted/);
+    expect(() => plan({ mutant: 'vote-not-persist' })).toThrow(
+      /raft has no mutant: vote-not-persist, did you mean vote-not-persisted/,
+    );
     expect(() => plan({ nodes: 16 })).toThrow('nodes must be a whole number from 1 to 15: 16');
   });
 });
@@ -85,7 +92,9 @@ describe('a Plan that shows a violation', () => {
   test('is shrunk to the same each time, and again by its path', () => {
     const { smallest, details } = counterexample(BROKEN, survives);
     expect(counterexample(BROKEN, survives).smallest).toEqual(smallest);
-    const replayed = counterexample(BROKEN, survives, { path: present(details.counterexamplePath ?? undefined, 'a path') });
+    const replayed = counterexample(BROKEN, survives, {
+      path: present(details.counterexamplePath ?? undefined, 'a path'),
+    });
     expect(replayed.smallest).toEqual(smallest);
   });
 

@@ -47,20 +47,26 @@ describe('toSurvive', () => {
   });
 
   test('says what fell, against what, in how large a Case, and what to do', () => {
-    const lines = messageOf(() => { expect(fatal).toSurvive(); }).split('\n');
+    const lines = messageOf(() => {
+      expect(fatal).toSurvive();
+    }).split('\n');
     expect(lines[0]).toBe('raft, broken by vote-not-persisted, does not survive this plan.');
     expect(lines[1]).toMatch(/^one-vote-per-term \(outcome\) at event [\d,]+, \d+\.\d{6} s$/);
     expect(lines.join('\n')).toMatch(/ {2}see .*Raft/);
-    expect(lines.join('\n')).toMatch(/\nThe case has \d nodes, \d clients? and \d+ faults;\s+everything\s+else\s+is\s+drawn\s+from\s+seed\s+\d+\.\s+Its\s+run\s+ended\s+at\s+event/);
+    expect(lines.join('\n')).toMatch(
+      /\nThe case has \d nodes, \d clients? and \d+ faults;\s+everything\s+else\s+is\s+drawn\s+from\s+seed\s+\d+\.\s+Its\s+run\s+ended\s+at\s+event/,
+    );
     expect(lines.slice(-2)).toEqual([
-      'To replay this run, save its case: toSurvive({ saveTo: \'failing-case.json\' })',
+      "To replay this run, save its case: toSurvive({ saveTo: 'failing-case.json' })",
       'To print the case: toSurvive({ showCase: true })',
     ]);
   });
 
   test('saves the Case, which then expects what was found, and names the commands', () => {
     const file = join(folder, 'deep', 'case.json');
-    const message = messageOf(() => { expect(fatal).toSurvive({ saveTo: file }); });
+    const message = messageOf(() => {
+      expect(fatal).toSurvive({ saveTo: file });
+    });
     expect(message).toContain(`\n  npx whitewater replay ${file} --trace\n  npx whitewater explain ${file}\n`);
     const parsed = parseCase(JSON.parse(readFileSync(file, 'utf8')), [raftSystem]);
     if (!parsed.ok) throw new Error('it is a Case');
@@ -74,26 +80,40 @@ describe('toSurvive', () => {
     expect(drawn(seed)).toSurvive({ saveTo: file });
     expect(fatal).not.toSurvive({ saveTo: file });
     expect(existsSync(file)).toBe(false);
-    expect(messageOf(() => { expect(drawn(seed)).not.toSurvive({ saveTo: file }); })).toMatch(/^raft survives this plan, but the test expects a violation\. /);
+    expect(
+      messageOf(() => {
+        expect(drawn(seed)).not.toSurvive({ saveTo: file });
+      }),
+    ).toMatch(/^raft survives this plan, but the test expects a violation\. /);
     expect(existsSync(file)).toBe(true);
   });
 
   test('gives the Case on demand', () => {
-    const message = messageOf(() => { expect(fatal).toSurvive({ showCase: true }); });
+    const message = messageOf(() => {
+      expect(fatal).toSurvive({ showCase: true });
+    });
     expect(JSON.parse(message.slice(message.indexOf('\n{')))).toEqual(planCase(fatal));
   });
 
   test('goes on until the class of violations that it is asked for', () => {
-    const late = messageOf(() => { expect(fatal).toSurvive({ stopAt: 'end' }); });
+    const late = messageOf(() => {
+      expect(fatal).toSurvive({ stopAt: 'end' });
+    });
     expect(late).toMatch(/and 1 more violation in the same run/);
-    expect(messageOf(() => { expect(fatal).toSurvive({ stopAt: 'rule' }); })).toMatch(/\n[\w-]+ \(rule\) at event/);
+    expect(
+      messageOf(() => {
+        expect(fatal).toSurvive({ stopAt: 'rule' });
+      }),
+    ).toMatch(/\n[\w-]+ \(rule\) at event/);
   });
 
   test('runs a system of the user’s own, and says that commands need its file', () => {
     const plan = drawn(3, present(counter.profiles[0], 'it has one').name, counter);
     expect(plan).toSurvive({ system: counter });
     const file = join(folder, 'counter.json');
-    const seeds = Array.from({ length: 30 }, (_, i) => drawn(i, present(counter.profiles[0], 'it has one').name, counter));
+    const seeds = Array.from({ length: 30 }, (_, i) =>
+      drawn(i, present(counter.profiles[0], 'it has one').name, counter),
+    );
     const message = messageOf(() => {
       for (const each of seeds) expect(each).toSurvive({ system: counter, mutant: 'ack-before-sync', saveTo: file });
     });
@@ -101,14 +121,28 @@ describe('toSurvive', () => {
   });
 
   test('has no verdict where a bound was reached, and fails for that', () => {
-    const message = messageOf(() => { expect({ ...planCase(drawn(seed)), maxEvents: 10 }).toSurvive(); });
-    expect(message).toMatch(/^There is no verdict on whether raft survives this plan\.\nthe run reached its bound of 10 events/);
+    const message = messageOf(() => {
+      expect({ ...planCase(drawn(seed)), maxEvents: 10 }).toSurvive();
+    });
+    expect(message).toMatch(
+      /^There is no verdict on whether raft survives this plan\.\nthe run reached its bound of 10 events/,
+    );
   });
 
   test('takes nothing but a Plan or a Case', () => {
-    expect(() => { expect(7).toSurvive(); }).toThrow('toSurvive takes a Plan or a Case; this value is neither:\n  the content must be a JSON object; found 7');
-    expect(() => { expect({ ...fatal, nodes: [1, 1] }).toSurvive(); }).toThrow('plan.nodes[1] must be greater than the node before it');
-    expect(() => { expect(drawn(3, present(counter.profiles[0], 'one').name, counter)).toSurvive(); }).toThrow('plan.system names an unknown system');
-    expect(() => { expect(drawn(seed)).toSurvive({ mutant: 'votes' }); }).toThrow('raft has no mutant: votes, did you mean');
+    expect(() => {
+      expect(7).toSurvive();
+    }).toThrow(
+      'toSurvive takes a Plan or a Case; this value is neither:\n  the content must be a JSON object; found 7',
+    );
+    expect(() => {
+      expect({ ...fatal, nodes: [1, 1] }).toSurvive();
+    }).toThrow('plan.nodes[1] must be greater than the node before it');
+    expect(() => {
+      expect(drawn(3, present(counter.profiles[0], 'one').name, counter)).toSurvive();
+    }).toThrow('plan.system names an unknown system');
+    expect(() => {
+      expect(drawn(seed)).toSurvive({ mutant: 'votes' });
+    }).toThrow('raft has no mutant: votes, did you mean');
   });
 });

@@ -27,10 +27,18 @@ function start(host) {
   random = host.random;
   const storage = recoveredStorage(host);
   const { electionTicks, heartbeatTicks, maxBatchBytes, maxInFlight, preVote, checkQuorum } = host.settings;
-  const node = RawNode.NewRawNode(new RaftConfig({
-    id: `${host.id}`, electionTick: electionTicks, heartbeatTick: heartbeatTicks, storage,
-    maxSizePerMsg: maxBatchBytes, maxInflightMsgs: maxInFlight, preVote, checkQuorum,
-  }));
+  const node = RawNode.NewRawNode(
+    new RaftConfig({
+      id: `${host.id}`,
+      electionTick: electionTicks,
+      heartbeatTick: heartbeatTicks,
+      storage,
+      maxSizePerMsg: maxBatchBytes,
+      maxInflightMsgs: maxInFlight,
+      preVote,
+      checkQuorum,
+    }),
+  );
 
   /** Writes what the library wants to store, and lets nothing out before that is durable. */
   const proceed = () => {
@@ -41,32 +49,46 @@ function start(host) {
     else host.write(recordsOf(ready));
     if (!ready.hardState.isEmptyHardState()) storage.SetHardState(ready.hardState);
     storage.Append(ready.entries);
-    for (const message of ready.messages) if (message.to !== '') host.send(Number(message.to), message, meaningOf(message));
+    for (const message of ready.messages)
+      if (message.to !== '') host.send(Number(message.to), message, meaningOf(message));
     for (const { index, data } of ready.committedEntries) host.apply(index, data);
     node.advance(ready);
     proceed();
   };
-  const then = (act) => (...given) => {
-    random = host.random;
-    act(...given);
-    proceed();
-  };
+  const then =
+    (act) =>
+    (...given) => {
+      random = host.random;
+      act(...given);
+      proceed();
+    };
 
   return {
     status: () => ({
-      term: node.raft.term, vote: idOf(node.raft.vote), role: ['follower', 'candidate', 'leader', 'preCandidate'][node.raft.state],
-      leader: idOf(node.raft.lead), commit: node.raft.raftLog.committed,
+      term: node.raft.term,
+      vote: idOf(node.raft.vote),
+      role: ['follower', 'candidate', 'leader', 'preCandidate'][node.raft.state],
+      leader: idOf(node.raft.lead),
+      commit: node.raft.raftLog.committed,
     }),
-    tick: then(() => { node.tick(); }),
+    tick: then(() => {
+      node.tick();
+    }),
     // The library changes the messages that it receives.
-    receive: then((_from, message) => { node.step(new Message(message)); }),
+    receive: then((_from, message) => {
+      node.step(new Message(message));
+    }),
     propose: (data) => {
       const refused = node.propose(data);
       proceed();
       return refused === null;
     },
-    campaign: then(() => { node.campaign(); }),
-    transfer: then((to) => { node.transferLeader(`${to}`); }),
+    campaign: then(() => {
+      node.campaign();
+    }),
+    transfer: then((to) => {
+      node.transferLeader(`${to}`);
+    }),
   };
 }
 
@@ -82,20 +104,31 @@ function recoveredStorage({ voters, disk }) {
 function recordsOf({ hardState, entries }) {
   const { term, vote, commit } = hardState;
   const state = hardState.isEmptyHardState() ? [] : [{ type: 'state', term, vote: idOf(vote), commit }];
-  return [...state, ...entries.map(({ index, term: ofEntry, data }) => ({ type: 'entry', index, term: ofEntry, data: data ?? null }))];
+  return [
+    ...state,
+    ...entries.map(({ index, term: ofEntry, data }) => ({ type: 'entry', index, term: ofEntry, data: data ?? null })),
+  ];
 }
 
 const TYPES = {
-  MsgApp: 'appendEntries', MsgAppResp: 'appendEntriesReply', MsgHeartbeat: 'heartbeat', MsgHeartbeatResp: 'heartbeatReply',
-  MsgVote: 'requestVote', MsgVoteResp: 'requestVoteReply', MsgPreVote: 'requestPreVote', MsgPreVoteResp: 'requestPreVoteReply',
+  MsgApp: 'appendEntries',
+  MsgAppResp: 'appendEntriesReply',
+  MsgHeartbeat: 'heartbeat',
+  MsgHeartbeatResp: 'heartbeatReply',
+  MsgVote: 'requestVote',
+  MsgVoteResp: 'requestVoteReply',
+  MsgPreVote: 'requestPreVote',
+  MsgPreVoteResp: 'requestPreVoteReply',
   MsgTimeoutNow: 'timeoutNow',
 };
 
 function meaningOf({ type, term, reject, index, entries }) {
   const name = TYPES[MessageType[type]] ?? 'other';
   return {
-    type: name, term,
-    entryCount: entries.length, lastEntryTerm: entries.at(-1)?.term ?? 0,
+    type: name,
+    term,
+    entryCount: entries.length,
+    lastEntryTerm: entries.at(-1)?.term ?? 0,
     ...(name.endsWith('VoteReply') ? { granted: !reject } : {}),
     ...(name === 'appendEntriesReply' && !reject ? { matchIndex: index } : {}),
   };

@@ -163,9 +163,12 @@ export class Node {
   append(index, entries, then) {
     const { term: now } = this;
     if (entries.length > 0) this.log = [...this.log.slice(0, index - 1), ...entries];
-    this.host.write(entries.map((entry, i) => ({ ...entry, type: 'entry', index: index + i })), () => {
-      if (this.term === now) then();
-    });
+    this.host.write(
+      entries.map((entry, i) => ({ ...entry, type: 'entry', index: index + i })),
+      () => {
+        if (this.term === now) then();
+      },
+    );
   }
 
   store(term, vote) {
@@ -194,5 +197,8 @@ export class Node {
 }
 
 export const system = raftLibrary({
-  name: 'small-raft', start: (host) => new Node(host), features: ['campaign'], fixed: { preVote: false, checkQuorum: false },
+  name: 'small-raft',
+  start: (host) => new Node(host),
+  features: ['campaign'],
+  fixed: { preVote: false, checkQuorum: false },
 });

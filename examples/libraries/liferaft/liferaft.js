@@ -3,5 +3,7 @@ import { raftLibrary } from 'whitewater';
 import { onVirtualTime } from 'whitewater/virtual-time';
 
 export const system = raftLibrary({
-  name: 'liferaft', start: await onVirtualTime(new URL('node.js', import.meta.url)), fixed: { preVote: false, checkQuorum: false },
+  name: 'liferaft',
+  start: await onVirtualTime(new URL('node.js', import.meta.url)),
+  fixed: { preVote: false, checkQuorum: false },
 });

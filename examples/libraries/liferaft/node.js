@@ -10,13 +10,19 @@ export function start(host) {
   const timeout = (ticks) => `${(ticks * tickUs) / 1000} ms`;
   const disk = new Disk(host);
   const raft = new Raft(`${host.id}`, {
-    Log, adapter: () => disk, 'heartbeat': timeout(heartbeatTicks), 'election min': timeout(electionTicks), 'election max': timeout(2 * electionTicks),
+    Log,
+    'adapter': () => disk,
+    'heartbeat': timeout(heartbeatTicks),
+    'election min': timeout(electionTicks),
+    'election max': timeout(2 * electionTicks),
   });
 
   // The library sends requests, and some of them have a reply.
   const calls = new Map();
   let lastCall = 0;
-  const send = (to, call, packet, isReply) => { host.send(to, { call, packet, isReply }, meaningOf(packet)); };
+  const send = (to, call, packet, isReply) => {
+    host.send(to, { call, packet, isReply }, meaningOf(packet));
+  };
   for (const node of host.voters) {
     if (node === host.id) continue;
     raft.join(`${node}`, (packet, done) => {
@@ -24,13 +30,21 @@ export function start(host) {
       send(node, lastCall, packet, false);
     });
   }
-  raft.on('commit', ({ id, data }) => { host.apply(disk.indexOf(id), data); });
-  raft.on('error', (error) => { host.note(error.message); });
+  raft.on('commit', ({ id, data }) => {
+    host.apply(disk.indexOf(id), data);
+  });
+  raft.on('error', (error) => {
+    host.note(error.message);
+  });
 
   let proposals = 0;
   return {
     status: () => ({
-      term: raft.term, vote: idOf(raft.votes.for), role: ROLES[raft.state] ?? 'follower', leader: idOf(raft.leader), commit: raft.log.committedIndex,
+      term: raft.term,
+      vote: idOf(raft.votes.for),
+      role: ROLES[raft.state] ?? 'follower',
+      leader: idOf(raft.leader),
+      commit: raft.log.committedIndex,
     }),
     receive(from, { call, packet, isReply }) {
       if (isReply) {
@@ -38,7 +52,9 @@ export function start(host) {
         calls.delete(call);
       } else {
         // One of the replies is a promise.
-        raft.emit('data', packet, async (reply) => { if (reply !== undefined) send(from, call, await reply, true); });
+        raft.emit('data', packet, async (reply) => {
+          if (reply !== undefined) send(from, call, await reply, true);
+        });
       }
     },
     propose(data) {
@@ -55,7 +71,13 @@ class Disk extends Memory {
     super();
     this.host = host;
     for (const { index, term, data } of host.disk.entries) {
-      const row = { index, term, committed: false, responses: [{ address: `${host.id}`, ack: true }], command: { id: `disk.${index}`, data } };
+      const row = {
+        index,
+        term,
+        committed: false,
+        responses: [{ address: `${host.id}`, ack: true }],
+        command: { id: `disk.${index}`, data },
+      };
       this.remember(row);
       super._put(this._serializeKey(keyOf(index)), this._serializeValue(JSON.stringify(row)), {}, () => {});
     }
@@ -75,7 +97,9 @@ class Disk extends Memory {
   _del(key, options, done) {
     const index = Number.parseInt(key, 16);
     this.rows.delete(index);
-    super._del(key, options, () => { this.host.write([{ type: 'truncate', from: index }], done); });
+    super._del(key, options, () => {
+      this.host.write([{ type: 'truncate', from: index }], done);
+    });
   }
 
   remember(row) {
@@ -92,11 +116,17 @@ const idOf = (address) => (address ? Number(address) : null);
 
 function meaningOf({ type, term, data }) {
   switch (type) {
-    case 'vote': return { type: 'requestVote', term };
-    case 'voted': return { type: 'requestVoteReply', term, granted: data.granted };
-    case 'append': return { type: 'appendEntries', term, entryCount: data?.length ?? 0, lastEntryTerm: data?.at(-1).term ?? 0 };
-    case 'append ack': return { type: 'appendEntriesReply', term, matchIndex: data.index };
-    case 'append fail': return { type: 'appendEntriesReply', term };
-    default: return { type: 'other', term };
+    case 'vote':
+      return { type: 'requestVote', term };
+    case 'voted':
+      return { type: 'requestVoteReply', term, granted: data.granted };
+    case 'append':
+      return { type: 'appendEntries', term, entryCount: data?.length ?? 0, lastEntryTerm: data?.at(-1).term ?? 0 };
+    case 'append ack':
+      return { type: 'appendEntriesReply', term, matchIndex: data.index };
+    case 'append fail':
+      return { type: 'appendEntriesReply', term };
+    default:
+      return { type: 'other', term };
   }
 }

@@ -57,8 +57,14 @@ pub struct Library {
 impl Default for Library {
     fn default() -> Self {
         Library {
-            name: "", start: |_, _| panic!("the library has no start"), features: 0, no_ticks: false, pre_vote: None, check_quorum: None,
-            shortest_election_timeout_us: 0, leader_within_timeouts: 0,
+            name: "",
+            start: |_, _| panic!("the library has no start"),
+            features: 0,
+            no_ticks: false,
+            pre_vote: None,
+            check_quorum: None,
+            shortest_election_timeout_us: 0,
+            leader_within_timeouts: 0,
         }
     }
 }

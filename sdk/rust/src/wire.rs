@@ -99,7 +99,9 @@ impl Host {
             out.u64(about.term);
             out.u32(about.entry_count as u32);
             out.u64(about.last_entry_term);
-            let flags = u8::from(about.granted) | u8::from(about.match_index.is_some()) << 1 | u8::from(about.snapshot.is_some()) << 2;
+            let flags = u8::from(about.granted)
+                | u8::from(about.match_index.is_some()) << 1
+                | u8::from(about.snapshot.is_some()) << 2;
             let (index, term) = about.snapshot.unwrap_or_default();
             out.u8(flags);
             out.u64(about.match_index.unwrap_or(index));
@@ -219,7 +221,12 @@ macro_rules! export {
         /// # Safety
         /// The simulator passes valid memory of these lengths.
         #[no_mangle]
-        pub unsafe extern "C" fn whitewater_call(request: *const u8, length: u32, answer: *mut u8, capacity: u32) -> u32 {
+        pub unsafe extern "C" fn whitewater_call(
+            request: *const u8,
+            length: u32,
+            answer: *mut u8,
+            capacity: u32,
+        ) -> u32 {
             $crate::call(&$library, request, length, answer, capacity)
         }
 
@@ -384,8 +391,16 @@ fn begin(library: &Library, now: u64, input: &mut Reader) -> Running {
     let leads = input.u8() != 0;
     let values = (0..input.u32()).map(|_| (input.text(), input.text())).collect();
     let start = Start {
-        id, members, settings, term, vote: (vote > 0).then_some(u64::from(vote)), commit,
-        snapshot: (snapshot.index > 0).then_some(snapshot), entries, leads, values,
+        id,
+        members,
+        settings,
+        term,
+        vote: (vote > 0).then_some(u64::from(vote)),
+        commit,
+        snapshot: (snapshot.index > 0).then_some(snapshot),
+        entries,
+        leads,
+        values,
     };
     let host = Host { now: Arc::new(AtomicU64::new(now)), random: Arc::new(AtomicU64::new(random)), is_steady };
     Running { node: (library.start)(host.clone(), start), host }

@@ -67,31 +67,50 @@ export async function conduct(prepared: Prepared, output: Output, tell: (finishe
     tell(finished);
     if (finished.problem !== null) output.warn(finished.problem);
     const isCut = running.interrupted || running.error !== null;
-    const isReported = !isCut && await report(prepared, finished.summary, output);
+    const isReported = !isCut && (await report(prepared, finished.summary, output));
     const status = running.error !== null ? 'failed' : isReported ? 'ended' : 'interrupted';
     if (writer?.isLost === false) end(writer, status, running, output);
-    const code = isCut || isReported ? exitCodeOf(finished.summary, finished.problem, running.fold.broken) : EXIT.interrupted;
+    const code =
+      isCut || isReported ? exitCodeOf(finished.summary, finished.problem, running.fold.broken) : EXIT.interrupted;
     return { code, summary: finished.summary };
   } finally {
     clearInterval(beat);
   }
 }
 
-function finish({ request, subject, settings, writer, begun }: Prepared, running: RunningCampaign, output: Output): Finished {
+function finish(
+  { request, subject, settings, writer, begun }: Prepared,
+  running: RunningCampaign,
+  output: Output,
+): Finished {
   const { fold, shrinking, cases, corpusSize, interrupted, wallSeconds, error } = running;
   const summary = summaryOf(settings, cases, {
-    fold, shrunk: shrinking.shrunk, corpusSize, coverage: begun?.campaign.coverage ?? null, interrupted, wallSeconds,
-    wallSecondsShrinking: shrinking.wallSeconds, error,
+    fold,
+    shrunk: shrinking.shrunk,
+    corpusSize,
+    coverage: begun?.campaign.coverage ?? null,
+    interrupted,
+    wallSeconds,
+    wallSecondsShrinking: shrinking.wallSeconds,
+    error,
   });
   const next = nextCommands(request, writer?.id ?? null, summary, subject.system, shrinking.shrunk);
   const figures = fold.figures.figures(fold.coverage.curve());
   // Save the results even after an error or an interruption, unless another process has taken over the
   // campaign.
-  const unkept = writer?.isLost === true ? null : leaveRecord(request, { summary, figures, next }, knownSystems(subject.system), output);
+  const unkept =
+    writer?.isLost === true
+      ? null
+      : leaveRecord(request, { summary, figures, next }, knownSystems(subject.system), output);
   return { summary, next, problem: error ?? unkept };
 }
 
-function end(writer: CampaignWriter, status: CampaignStatus, { shrinking, error }: RunningCampaign, output: Output): void {
+function end(
+  writer: CampaignWriter,
+  status: CampaignStatus,
+  { shrinking, error }: RunningCampaign,
+  output: Output,
+): void {
   try {
     writer.end(status, shrinking.wallSeconds, error);
   } catch (failed) {
@@ -104,15 +123,24 @@ function end(writer: CampaignWriter, status: CampaignStatus, { shrinking, error 
  * Runs the command of `--on-violation` for each new signature. If the user interrupts it, it returns false,
  * and the resumed campaign runs the interrupted command again.
  */
-async function report({ request: { onViolation }, writer, begun }: Prepared, summary: CampaignSummary, output: Output): Promise<boolean> {
-  const found = summary.violations.filter(({ sameAs, signature }) => sameAs === null && begun?.campaign.reported.has(signature) !== true);
+async function report(
+  { request: { onViolation }, writer, begun }: Prepared,
+  summary: CampaignSummary,
+  output: Output,
+): Promise<boolean> {
+  const found = summary.violations.filter(
+    ({ sameAs, signature }) => sameAs === null && begun?.campaign.reported.has(signature) !== true,
+  );
   if (onViolation === undefined || found.length === 0) return true;
   const stop = new AbortController();
-  const ignoreInterrupt = handleInterrupt(() => { stop.abort(); });
+  const ignoreInterrupt = handleInterrupt(() => {
+    stop.abort();
+  });
   for (const violation of found) {
     const problem = await runCommand(onViolation, environmentOf(violation, summary, writer?.id ?? null), stop.signal);
     if (stop.signal.aborted) break;
-    if (problem !== null) output.warn(`--on-violation: the command failed for ${printable(violation.signature)}: ${problem}`);
+    if (problem !== null)
+      output.warn(`--on-violation: the command failed for ${printable(violation.signature)}: ${problem}`);
     writer?.reported(violation.signature);
   }
   ignoreInterrupt();

@@ -9,12 +9,34 @@ import type { CampaignRequest, Place } from './request.ts';
 
 /** Returns all settings that are stored, except those that depend on the system. */
 export function keptRequest(request: CampaignRequest): Omit<StoredSettings, 'setup' | 'knownSignatures' | 'merged'> {
-  const { seeds = null, seconds = null, from, guided, shard = null, mutant = null, profile = null, nodes = null, stopAt, stopOnFirst } = request;
+  const {
+    seeds = null,
+    seconds = null,
+    from,
+    guided,
+    shard = null,
+    mutant = null,
+    profile = null,
+    nodes = null,
+    stopAt,
+    stopOnFirst,
+  } = request;
   const { known, shrinkAttempts = null, system, fixed } = request;
   const source = systemSource(system);
   return {
-    seeds, seconds, from, guided, shard, mutant, profile, nodes, stopAt, stopOnFirst, known: known === undefined ? null : resolve(known), shrinkAttempts,
-    system: source.type !== 'name' ? source.file : system ?? null,
+    seeds,
+    seconds,
+    from,
+    guided,
+    shard,
+    mutant,
+    profile,
+    nodes,
+    stopAt,
+    stopOnFirst,
+    known: known === undefined ? null : resolve(known),
+    shrinkAttempts,
+    system: source.type !== 'name' ? source.file : (system ?? null),
     ...(fixed === undefined ? {} : { fixed }),
   };
 }
@@ -25,10 +47,44 @@ export function keptRequest(request: CampaignRequest): Omit<StoredSettings, 'set
  */
 export function requestOf(settings: StoredSettings, place: Partial<Place> & Pick<Place, 'out'>): CampaignRequest {
   const { out, html = false, force = false, onViolation, heartbeatSeconds, queue, jobs = 1 } = place;
-  const { seeds, seconds, from, guided, shard, mutant, profile, nodes, stopAt, stopOnFirst, known, shrinkAttempts, system, fixed } = settings;
+  const {
+    seeds,
+    seconds,
+    from,
+    guided,
+    shard,
+    mutant,
+    profile,
+    nodes,
+    stopAt,
+    stopOnFirst,
+    known,
+    shrinkAttempts,
+    system,
+    fixed,
+  } = settings;
   return {
-    seeds: seeds ?? undefined, seconds: seconds ?? undefined, from, guided, shard: shard ?? undefined, mutant: mutant ?? undefined,
-    profile: profile ?? undefined, nodes: nodes ?? undefined, fixed, stopAt, stopOnFirst, known: known === null ? undefined : shown(known),
-    shrinkAttempts: shrinkAttempts ?? undefined, system: system === null ? undefined : shown(system), out, continues: false, html, force, onViolation, heartbeatSeconds, queue, jobs,
+    seeds: seeds ?? undefined,
+    seconds: seconds ?? undefined,
+    from,
+    guided,
+    shard: shard ?? undefined,
+    mutant: mutant ?? undefined,
+    profile: profile ?? undefined,
+    nodes: nodes ?? undefined,
+    fixed,
+    stopAt,
+    stopOnFirst,
+    known: known === null ? undefined : shown(known),
+    shrinkAttempts: shrinkAttempts ?? undefined,
+    system: system === null ? undefined : shown(system),
+    out,
+    continues: false,
+    html,
+    force,
+    onViolation,
+    heartbeatSeconds,
+    queue,
+    jobs,
   };
 }

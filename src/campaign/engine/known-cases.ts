@@ -17,14 +17,21 @@ import type { CampaignSubject, KnownBugs } from './request.ts';
  * Reads all cases before it runs the first one, so that an invalid file is reported at once. Prints a note if
  * some cases belong to another system or mutant.
  */
-export function knownBugs(path: string, { system, userCode }: CampaignSubject, mutant: string | undefined,
-  systems: readonly System[], output: Output): KnownBugs {
+export function knownBugs(
+  path: string,
+  { system, userCode }: CampaignSubject,
+  mutant: string | undefined,
+  systems: readonly System[],
+  output: Output,
+): KnownBugs {
   const files = kindOfPath(path) === 'folder' ? casesIn(path) : [path];
   const all = files.map((file) => readCase(file, systems));
   const ours = all.filter(({ testCase: { plan } }) => plan.system === system.name && plan.mutant === mutant);
   if (ours.length < all.length) {
     const what = `${system.name} ${mutant === undefined ? 'without a mutant' : `with mutant ${mutant}`}`;
-    output.note(`--known ${printable(path)}: ignored ${all.length - ours.length} of ${all.length} cases, because they are not of ${printable(what)}`);
+    output.note(
+      `--known ${printable(path)}: ignored ${all.length - ours.length} of ${all.length} cases, because they are not of ${printable(what)}`,
+    );
   }
   const known = new Map<string, string>();
   for (const each of ours) {

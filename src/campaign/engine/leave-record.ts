@@ -25,17 +25,35 @@ type Ended = Pick<NewRecord, 'summary' | 'figures' | 'next'>;
  * with --force, and the cases in the folder must be valid, because the pages include them. Files of reporters
  * must not be in this folder, because they would be read as cases.
  */
-export function checkFolder({ html, force, continues, out }: CampaignRequest, systems: readonly System[], reporterFiles: readonly string[]): void {
-  if (existsSync(out) && !statSync(out).isDirectory()) throw usageError(`--out ${printable(out)}: is a file, not a folder`);
-  const stray = reporterFiles.find((file) => dirname(resolve(file)) === resolve(out) && (file.endsWith('.json') || basename(file) === INDEX));
-  if (stray !== undefined) throw usageError(`--reporter-file ${printable(stray)}: a file in the folder of the cases would be read as one of them; choose another folder`);
+export function checkFolder(
+  { html, force, continues, out }: CampaignRequest,
+  systems: readonly System[],
+  reporterFiles: readonly string[],
+): void {
+  if (existsSync(out) && !statSync(out).isDirectory())
+    throw usageError(`--out ${printable(out)}: is a file, not a folder`);
+  const stray = reporterFiles.find(
+    (file) => dirname(resolve(file)) === resolve(out) && (file.endsWith('.json') || basename(file) === INDEX),
+  );
+  if (stray !== undefined)
+    throw usageError(
+      `--reporter-file ${printable(stray)}: a file in the folder of the cases would be read as one of them; choose another folder`,
+    );
   const index = join(out, INDEX);
   if (html && existsSync(out)) readCases(out, systems);
-  if (html && !force && !continues && existsSync(index)) throw usageError(`--html: ${printable(shown(index))} already exists; overwrite it with --force, or choose another folder with --out DIR`);
+  if (html && !force && !continues && existsSync(index))
+    throw usageError(
+      `--html: ${printable(shown(index))} already exists; overwrite it with --force, or choose another folder with --out DIR`,
+    );
 }
 
 /** Returns an error message, or null on success. */
-export function leaveRecord(request: CampaignRequest, ended: Ended, systems: readonly System[], output: Output): string | null {
+export function leaveRecord(
+  request: CampaignRequest,
+  ended: Ended,
+  systems: readonly System[],
+  output: Output,
+): string | null {
   const folder = resolve(request.out);
   try {
     writeWhole(join(folder, CAMPAIGN_FILE), recordText(request, ended));
@@ -52,8 +70,13 @@ export function leaveRecord(request: CampaignRequest, ended: Ended, systems: rea
 function recordText(request: CampaignRequest, { summary, figures, next }: Ended): string {
   const { seeds = null, seconds = null, from, nodes = null, stopAt, stopOnFirst, known = null, jobs } = request;
   return formatRecord({
-    programVersion, wallNodeVersion: process.version, wallWorkers: jobs,
+    programVersion,
+    wallNodeVersion: process.version,
+    wallWorkers: jobs,
     settings: { seeds, seconds, from, nodes, stopAt, stopOnFirst, known },
-    repeat: sameAgain(request, summary.seeds), next, summary, figures,
+    repeat: sameAgain(request, summary.seeds),
+    next,
+    summary,
+    figures,
   });
 }

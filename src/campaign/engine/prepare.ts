@@ -29,12 +29,21 @@ export async function subjectOf(request: CampaignRequest): Promise<CampaignSubje
   const source = systemSource(request.system);
   if (request.queue !== undefined) await checkQueue(request.queue, source);
   const system = await loadSystem(source);
-  return { source, system, profile: profileOf(system, request.profile), known: new Map(), userCode: `--system ${request.system ?? ''}` };
+  return {
+    source,
+    system,
+    profile: profileOf(system, request.profile),
+    known: new Map(),
+    userCode: `--system ${request.system ?? ''}`,
+  };
 }
 
 /** Workers on other machines have only the built-in systems, and never execute code from a queue. */
 async function checkQueue(queue: string, source: SystemSource): Promise<void> {
-  if (source.type !== 'name') throw usageError(`--queue: workers do not execute code that they receive, such as ${shown(source.file)}; run a --shard on each machine instead`);
+  if (source.type !== 'name')
+    throw usageError(
+      `--queue: workers do not execute code that they receive, such as ${shown(source.file)}; run a --shard on each machine instead`,
+    );
   const { connect, libraries } = await import('../queue/redis.ts');
   (await connect(queue, await libraries())).disconnect();
 }
@@ -47,19 +56,27 @@ export async function newSubject(request: CampaignRequest, output: Output): Prom
   checkMutant(system, mutant);
   if (fixed !== undefined) {
     const { checkValues } = await import('../../cli/options/fixed-values.ts');
-    runUserCode(userCode, () => { checkValues(system, profile, swarmOptions(mutant, nodes, fixed), fixedBy); });
+    runUserCode(userCode, () => {
+      checkValues(system, profile, swarmOptions(mutant, nodes, fixed), fixedBy);
+    });
   }
   checkFolder(request, knownSystems(system), output.reporterFiles());
   if (guided && system.cover === undefined) {
-    throw usageError(`--guided: ${system.name} does not say which situations its clusters are in (it has no \`cover\`); remove --guided`);
+    throw usageError(
+      `--guided: ${system.name} does not say which situations its clusters are in (it has no \`cover\`); remove --guided`,
+    );
   }
   const { checkersOff = [] } = system;
   if (checkersOff.length > 0) {
     const names = checkersOff.map(({ name, missing }) => `${name} (${missing.join(', ')})`);
-    output.note(`${printable(system.name)} does not describe everything that checkers need, so these are off: ${printable(names.join(', '))}`);
+    output.note(
+      `${printable(system.name)} does not describe everything that checkers need, so these are off: ${printable(names.join(', '))}`,
+    );
   }
   if (system.isRepeatable === false) {
-    output.note(`the runs of ${printable(subjectName(system, request.system))} can't be repeated, so they are judged and recorded, but not shrunk`);
+    output.note(
+      `the runs of ${printable(subjectName(system, request.system))} can't be repeated, so they are judged and recorded, but not shrunk`,
+    );
   }
   if (known === undefined) return subject;
   return { ...subject, known: knownBugs(known, subject, mutant, knownSystems(system), output) };
@@ -68,11 +85,16 @@ export async function newSubject(request: CampaignRequest, output: Output): Prom
 export function settingsOf(request: CampaignRequest, { system, profile, known }: CampaignSubject): StoredSettings {
   const { mutant, nodes, shrinkAttempts = DEFAULT_SHRINK_ATTEMPTS } = request;
   return {
-    ...keptRequest(request), knownSignatures: Object.fromEntries([...known].map(([signature, file]) => [signature, resolve(file)])), merged: false,
+    ...keptRequest(request),
+    knownSignatures: Object.fromEntries([...known].map(([signature, file]) => [signature, resolve(file)])),
+    merged: false,
     setup: {
-      system: system.name, profile: profile.name, mutant: mutant ?? null,
+      system: system.name,
+      profile: profile.name,
+      mutant: mutant ?? null,
       unreachable: mutant === undefined ? null : whyUnreachable(findVariant(system, mutant)?.needs, profile, nodes),
-      beyondModel: profile.beyondModel === true, shrinkAttempts,
+      beyondModel: profile.beyondModel === true,
+      shrinkAttempts,
     },
   };
 }
@@ -82,16 +104,28 @@ export function settingsOf(request: CampaignRequest, { system, profile, known }:
  * Another version always changes the runs. The code can also change without a new version, so the first seeds
  * are run again and compared.
  */
-export function whatChanged(store: Store, row: CampaignRow, request: CampaignRequest, { source, system, profile, userCode }: CampaignSubject): string | null {
+export function whatChanged(
+  store: Store,
+  row: CampaignRow,
+  request: CampaignRequest,
+  { source, system, profile, userCode }: CampaignSubject,
+): string | null {
   if (row.program_version !== programVersion) {
     return `it was started by version ${row.program_version}, and the same seed is a different run in ${programVersion}`;
   }
-  const spec = { source, profile: profile.name, stopAt: request.stopAt, swarm: swarmOptions(request.mutant, request.nodes, request.fixed) };
+  const spec = {
+    source,
+    profile: profile.name,
+    stopAt: request.stopAt,
+    swarm: swarmOptions(request.mutant, request.nodes, request.fixed),
+  };
   const first = store.firstOutcomes(row.id);
   if (first.length === 0 && row.seeds > 0) return 'the program failed on all of its seeds';
   const other = first.find(({ seed, digest }) => {
     const result = runUserCode(userCode, () => trapped(() => runSeed({ spec, from: seed, count: 1 }, seed, system)));
     return result.type === 'broken' || result.outcome.digest !== digest;
   });
-  return other === undefined ? null : `the program or its system has changed since: seed ${other.seed} is now a different run`;
+  return other === undefined
+    ? null
+    : `the program or its system has changed since: seed ${other.seed} is now a different run`;
 }

@@ -51,7 +51,10 @@ export interface CampaignRequest {
 }
 
 /** The options that do not affect the result of a campaign. */
-export type Place = Pick<CampaignRequest, 'out' | 'html' | 'force' | 'onViolation' | 'heartbeatSeconds' | 'queue' | 'jobs'>;
+export type Place = Pick<
+  CampaignRequest,
+  'out' | 'html' | 'force' | 'onViolation' | 'heartbeatSeconds' | 'queue' | 'jobs'
+>;
 
 /** The system that a campaign tests, and its known bugs. */
 export interface CampaignSubject {

@@ -72,7 +72,13 @@ export class RunningCampaign {
   private secondsBefore: number;
   private startMs: number | null = null;
 
-  constructor(request: CampaignRequest, subject: CampaignSubject, writer: CampaignWriter | null, output: Output, begun: Begun | null) {
+  constructor(
+    request: CampaignRequest,
+    subject: CampaignSubject,
+    writer: CampaignWriter | null,
+    output: Output,
+    begun: Begun | null,
+  ) {
     const { guided, mutant, nodes, fixed, stopAt, from, seeds, seconds } = request;
     const { system, profile, known } = subject;
     this.request = request;
@@ -105,10 +111,17 @@ export class RunningCampaign {
     const hideProgress = showProgress(output, state);
     const stopHeartbeat = startHeartbeat(request.heartbeatSeconds, output, () => state().text);
     try {
-      this.attempt(() => { this.noteStored(); });
+      this.attempt(() => {
+        this.noteStored();
+      });
       if (!this.seedsOver) await this.runAll(pool);
       await pool.close();
-      if (this.mayGoOn()) await shrinking.run(() => this.interrupted).catch((error: unknown) => { this.fail(error); });
+      if (this.mayGoOn())
+        await shrinking
+          .run(() => this.interrupted)
+          .catch((error: unknown) => {
+            this.fail(error);
+          });
     } finally {
       await pool.close();
       hideProgress();
@@ -119,16 +132,30 @@ export class RunningCampaign {
 
   /** Returns threads of this process, or workers on other machines. */
   private async openPool(): Promise<SeedPool> {
-    const { request: { queue: url, jobs, seeds = Infinity }, output } = this;
+    const {
+      request: { queue: url, jobs, seeds = Infinity },
+      output,
+    } = this;
     const threads = Math.min(jobs, seeds);
     if (url === undefined) return new WorkerPool(SEEDS, threads, output.warn, this.ownThread());
     const { openQueuePool } = await import('../queue/queue-pool.ts');
-    return openQueuePool({ url, spec: this.spec(), threads, output, failed: (message) => { this.error ??= message; } });
+    return openQueuePool({
+      url,
+      spec: this.spec(),
+      threads,
+      output,
+      failed: (message) => {
+        this.error ??= message;
+      },
+    });
   }
 
   /** Only a built-in system can run in this thread. A user's system may never return, or end the process. */
   private ownThread(): OwnThread<BatchTask, SeedResult> | null {
-    const { subject: { source, system }, request: { seeds = Infinity } } = this;
+    const {
+      subject: { source, system },
+      request: { seeds = Infinity },
+    } = this;
     return source.type !== 'name' ? null : { items: seeds, run: (task) => runBatch(task, system) };
   }
 
@@ -150,7 +177,12 @@ export class RunningCampaign {
   private async runAll(pool: SeedPool): Promise<void> {
     // Workers on other machines may have stopped, so their results may never arrive.
     const leftMs = 1000 * (this.mostSeconds - this.wallSeconds);
-    const deadline = this.request.queue === undefined || leftMs > LONGEST_TIMER_MS ? undefined : setTimeout(() => { pool.hurry(); }, leftMs);
+    const deadline =
+      this.request.queue === undefined || leftMs > LONGEST_TIMER_MS
+        ? undefined
+        : setTimeout(() => {
+            pool.hurry();
+          }, leftMs);
     if (this.search === null) await this.runSeeds(pool);
     else await this.runGenerations(this.search, pool);
     clearTimeout(deadline);
@@ -190,12 +222,16 @@ export class RunningCampaign {
     for await (const results of resultsInOrder(pool, task, size, () => this.mustStop())) {
       for (const result of results) {
         const finding = this.fold.add(result);
-        if (finding !== null) this.attempt(() => { this.keep(finding, result.type === 'ran' ? result.recording : undefined); });
+        if (finding !== null)
+          this.attempt(() => {
+            this.keep(finding, result.type === 'ran' ? result.recording : undefined);
+          });
         this.learn(result);
       }
       this.stopped = results.some((result) => SEEDS.ends(task, result));
       const endless = results.find((result) => isEndless(result, task.spec.known));
-      if (endless !== undefined) this.output.warn(`the campaign ends with seed ${endless.seed}, because the code under test did not return`);
+      if (endless !== undefined)
+        this.output.warn(`the campaign ends with seed ${endless.seed}, because the code under test did not return`);
       this.seedsOver = this.stopped;
       if (this.search === null) this.commit();
     }
@@ -213,7 +249,11 @@ export class RunningCampaign {
 
   /** Saves the case of a failing run, and schedules it for shrinking. */
   private keep(finding: Finding, recording?: string): void {
-    const { seed, violation: { checker, signature }, digest } = finding;
+    const {
+      seed,
+      violation: { checker, signature },
+      digest,
+    } = finding;
     const testCase = this.caseOf(seed);
     this.cases.save(seed, { ...testCase, expect: { checker, signature, digest } });
     if (recording !== undefined) {
@@ -231,7 +271,12 @@ export class RunningCampaign {
     for (const finding of this.fold.findings) {
       const { seed } = finding;
       const isThere = this.cases.find(seed).file !== null;
-      if (isThere) this.shrinking.note(finding, this.search === null ? this.caseOf(seed) : this.storedCase(seed), this.cases.pathOf(seed));
+      if (isThere)
+        this.shrinking.note(
+          finding,
+          this.search === null ? this.caseOf(seed) : this.storedCase(seed),
+          this.cases.pathOf(seed),
+        );
       else if (this.search === null) this.keep(finding);
     }
   }
@@ -247,16 +292,22 @@ export class RunningCampaign {
    */
   private learn(result: SeedResult): void {
     this.writer?.note(result, this.fold, this.search !== null);
-    if (result.type === 'broken' && ++this.broken === MOST_BROKEN) this.error ??= `the program failed on ${MOST_BROKEN} seeds, so the campaign stopped`;
+    if (result.type === 'broken' && ++this.broken === MOST_BROKEN)
+      this.error ??= `the program failed on ${MOST_BROKEN} seeds, so the campaign stopped`;
     if (this.search === null) return;
     this.search.learn(result);
     const isUndecided = this.fold.undecided.at(-1)?.seed === result.seed;
-    if (isUndecided) this.attempt(() => { this.cases.save(result.seed, this.caseOf(result.seed)); });
+    if (isUndecided)
+      this.attempt(() => {
+        this.cases.save(result.seed, this.caseOf(result.seed));
+      });
   }
 
   private commit(): void {
     const { seedsOver, stopped, wallSeconds, search } = this;
-    this.attempt(() => { this.writer?.commit(this.fold, { seedsOver, stopped, wallSeconds, corpus: search?.kept }); });
+    this.attempt(() => {
+      this.writer?.commit(this.fold, { seedsOver, stopped, wallSeconds, corpus: search?.kept });
+    });
   }
 
   private attempt(body: () => void): void {
@@ -279,18 +330,33 @@ export class RunningCampaign {
   }
 
   private spec(): SeedSpec {
-    const { request: { mutant, nodes, fixed, stopAt }, subject: { source, profile, known } } = this;
+    const {
+      request: { mutant, nodes, fixed, stopAt },
+      subject: { source, profile, known },
+    } = this;
     const swarm = swarmOptions(mutant, nodes, fixed);
     return { source, profile: profile.name, stopAt, swarm, measures: true, known: new Set(known.keys()) };
   }
 
   private caseOf(seed: number): Case {
-    const { request: { mutant, nodes, fixed, stopAt }, subject: { system, profile }, search } = this;
-    return search === null ? drawCase(system, profile, seed, stopAt, swarmOptions(mutant, nodes, fixed)) : caseOf(search.planOf(seed), stopAt);
+    const {
+      request: { mutant, nodes, fixed, stopAt },
+      subject: { system, profile },
+      search,
+    } = this;
+    return search === null
+      ? drawCase(system, profile, seed, stopAt, swarmOptions(mutant, nodes, fixed))
+      : caseOf(search.planOf(seed), stopAt);
   }
 
   private progress(): ProgressState {
-    const { fold: { seeds, failed, knownFailures }, wallSeconds: seconds, request, mostSeconds, writer } = this;
+    const {
+      fold: { seeds, failed, knownFailures },
+      wallSeconds: seconds,
+      request,
+      mostSeconds,
+      writer,
+    } = this;
     const rate = seeds / Math.max(seconds, 0.001);
     const wanted = request.seeds ?? Infinity;
     const leftSeconds = Math.min(mostSeconds - seconds, seeds === 0 ? Infinity : (wanted - seeds) / rate);

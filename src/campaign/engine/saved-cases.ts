@@ -20,8 +20,11 @@ const RECORDED = '.recorded.html';
 export type SavedCases = ReturnType<typeof savedCases>;
 
 /** `system` and `profile` are names. `known` contains files that a new case must not overwrite. */
-export function savedCases(request: CampaignRequest,
-  { system, profile }: Pick<SeedDraw, 'system' | 'profile'>, known: Iterable<string>) {
+export function savedCases(
+  request: CampaignRequest,
+  { system, profile }: Pick<SeedDraw, 'system' | 'profile'>,
+  known: Iterable<string>,
+) {
   const folder = resolve(request.out);
   /** The file names of known cases, without their extensions. */
   const taken = new Set(Array.from(known, stemOf));
@@ -40,7 +43,10 @@ export function savedCases(request: CampaignRequest,
   /** The page of a run that can't be repeated. */
   const pageOf = (seed: number): string => pathOf(seed).replace(/\.json$/, RECORDED);
   return {
-    folder, nameOf, pathOf, pageOf,
+    folder,
+    nameOf,
+    pathOf,
+    pageOf,
     /** Throws if the file cannot be written. A page with the same name belongs to the overwritten case, so it is removed. */
     save: (seed: number, testCase: Case): void => {
       saveCase(folder, nameOf(seed), testCase, '--out DIR');
@@ -53,7 +59,11 @@ export function savedCases(request: CampaignRequest,
       const source = systemSource(request.system);
       const own = source.type !== 'name' ? ['--system', shown(source.file)] : [];
       const page = pageOf(seed);
-      return { file: shown(path), replay: commandLine('replay', shown(path), ...own), ...(existsSync(page) ? { page: shown(page) } : {}) };
+      return {
+        file: shown(path),
+        replay: commandLine('replay', shown(path), ...own),
+        ...(existsSync(page) ? { page: shown(page) } : {}),
+      };
     },
   };
 }

@@ -13,8 +13,12 @@ import type { BatchSize } from '../workers/batch-size.ts';
  * discarded. `stop` is called before each batch; if it returns true, running batches are completed, and no new
  * ones start. `size` can be shared with other calls, which then learn from each other.
  */
-export async function* resultsInOrder(pool: SeedPool, task: BatchTask, size: BatchSize,
-  stop: () => boolean): AsyncGenerator<readonly SeedResult[]> {
+export async function* resultsInOrder(
+  pool: SeedPool,
+  task: BatchTask,
+  size: BatchSize,
+  stop: () => boolean,
+): AsyncGenerator<readonly SeedResult[]> {
   const underWay = new Set<Promise<void>>();
   /** Results that wait for those of lower seeds, by the number of their first seed in the task. */
   const arrived = new Map<number, BatchResult>();
@@ -24,10 +28,12 @@ export async function* resultsInOrder(pool: SeedPool, task: BatchTask, size: Bat
   /** The lowest seed that ends the task. */
   let last = Infinity;
 
-  const mayDispatch = (): boolean => given < task.count && task.from + given < last
-    && underWay.size < 2 * pool.jobs
-    && underWay.size + arrived.size < 8 * pool.jobs
-    && !stop();
+  const mayDispatch = (): boolean =>
+    given < task.count &&
+    task.from + given < last &&
+    underWay.size < 2 * pool.jobs &&
+    underWay.size + arrived.size < 8 * pool.jobs &&
+    !stop();
 
   const dispatch = (): void => {
     const first = given;

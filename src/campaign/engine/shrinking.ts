@@ -56,8 +56,13 @@ export class CampaignShrinking {
   private now: { readonly checker: string; readonly shrinking: Shrinking } | null = null;
 
   /** `begun` contains the cases that were shrunk before an interruption. */
-  constructor(request: CampaignRequest, subject: CampaignSubject, writer: CampaignWriter | null,
-    output: Output, begun?: StoredCampaign) {
+  constructor(
+    request: CampaignRequest,
+    subject: CampaignSubject,
+    writer: CampaignWriter | null,
+    output: Output,
+    begun?: StoredCampaign,
+  ) {
     this.request = request;
     this.subject = subject;
     this.writer = writer;
@@ -113,32 +118,50 @@ export class CampaignShrinking {
   }
 
   private async shrink(waiting: Waiting, pool: WorkerPool<CasesTask, CaseTrial>, stop: () => boolean): Promise<void> {
-    const { subject: { system, source }, request: { shrinkAttempts: attempts }, output } = this;
-    const { finding: { violation }, testCase, file } = waiting;
+    const {
+      subject: { system, source },
+      request: { shrinkAttempts: attempts },
+      output,
+    } = this;
+    const {
+      finding: { violation },
+      testCase,
+      file,
+    } = waiting;
     if ([LibraryOverrun, EndlessLoop].some(({ name }) => violation.signature.includes(name))) {
-      output.warn(`${printable(shown(file))}: not shrunk, because each attempt would reach the limit of time or memory`);
+      output.warn(
+        `${printable(shown(file))}: not shrunk, because each attempt would reach the limit of time or memory`,
+      );
       return;
     }
     const found = this.user(() => findTarget(testCase, system, violation.checker));
     if (found?.violation.signature !== violation.signature) {
-      output.warn(`${printable(shown(file))}: replaying the case did not reproduce ${printable(violation.signature)}, so it was not shrunk; check with replay --verify whether its runs differ`);
+      output.warn(
+        `${printable(shown(file))}: replaying the case did not reproduce ${printable(violation.signature)}, so it was not shrunk; check with replay --verify whether its runs differ`,
+      );
       return;
     }
-    const shrinking = this.user(() => shrinkingOf(found, system, source, attempts ?? attemptsFor(found.outcome.events)));
+    const shrinking = this.user(() =>
+      shrinkingOf(found, system, source, attempts ?? attemptsFor(found.outcome.events)),
+    );
     this.now = { checker: violation.checker, shrinking };
     await shrinking.run(pool, stop);
     if (shrinking.isOver()) this.save(shrinking, found, waiting);
   }
 
-  private save(
-    { shrinker }: Shrinking, found: ViolatingRun, { finding: { violation }, file }: Waiting,
-  ): void {
+  private save({ shrinker }: Shrinking, found: ViolatingRun, { finding: { violation }, file }: Waiting): void {
     const { system } = this.subject;
     const { case: small, after, complete, violation: kept } = this.user(() => shrunkResult(found, shrinker, system));
     if (small === null || after === null) return;
     const saved = saveCase(dirname(file), shrunkName(basename(file)), small, '--out DIR');
     const script = this.user(() => scenarioSource(small, system, kept ?? violation, { name: 'shrunk' }));
-    const shrunk = { file: basename(saved), ...after, writtenOut: beyondCalm(small) < Infinity, complete, playable: script.ok };
+    const shrunk = {
+      file: basename(saved),
+      ...after,
+      writtenOut: beyondCalm(small) < Infinity,
+      complete,
+      playable: script.ok,
+    };
     this.shrunk.set(violation.signature, shrunk);
     this.writer?.shrunk(violation.signature, shrunk);
   }

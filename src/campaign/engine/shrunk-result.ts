@@ -16,5 +16,5 @@ export function shrunkResult(...[found, shrinker, system]: Parameters<typeof shr
 
 function serviceCount({ plan }: Case, system: System): number {
   const settings = system.parseSettings(plan.settings);
-  return settings.ok ? system.services?.(settings.value).length ?? 0 : 0;
+  return settings.ok ? (system.services?.(settings.value).length ?? 0) : 0;
 }

@@ -81,7 +81,10 @@ export class Corpus {
   pick(stream: Stream): Plan {
     const total = present(this.sums.at(-1), 'nothing to pick from: the corpus is empty');
     const mark = stream.below(total);
-    const kept = at(this.kept, this.sums.findIndex((sum) => mark < sum));
+    const kept = at(
+      this.kept,
+      this.sums.findIndex((sum) => mark < sum),
+    );
     kept.picked++;
     return kept.plan;
   }

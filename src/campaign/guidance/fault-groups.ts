@@ -21,7 +21,9 @@ export interface Sorted {
 /** Groups the faults. The groups have the order of the plan. */
 export function sortFaults(faults: readonly Fault[]): Sorted {
   const byMoment = new Map<string, Fault[]>();
-  faults.forEach((fault, i) => { addTo(byMoment, 'when' in fault ? momentOf(fault.when) : `timed ${i}`, fault); });
+  faults.forEach((fault, i) => {
+    addTo(byMoment, 'when' in fault ? momentOf(fault.when) : `timed ${i}`, fault);
+  });
   const groups = [...byMoment.values()];
   const isMovable = (group: FaultGroup): boolean => group.every((fault) => typeOf(fault).fixed !== true);
   return { groups: groups.filter(isMovable), fixed: groups.filter((group) => !isMovable(group)).flat() };
@@ -37,9 +39,11 @@ export function fitted(group: FaultGroup, nodes: readonly NodeId[]): FaultGroup 
     target === undefined || target === 'subject' || nodes.includes(target);
   const fits = group.every((fault) => targetsOf(fault).every(isKnown) && ('at' in fault || isKnown(fault.when.node)));
   if (!fits) return null;
-  return group.map((fault) => (!('groups' in fault) ? fault : {
-    ...fault, groups: fault.groups.map((side) => side.filter(isKnown)).filter((side) => side.length > 0),
-  }));
+  return group.map((fault) =>
+    !('groups' in fault)
+      ? fault
+      : { ...fault, groups: fault.groups.map((side) => side.filter(isKnown)).filter((side) => side.length > 0) },
+  );
 }
 
 /** Returns the nodes that must exist for a fault. A partition simply omits missing nodes. */
@@ -54,7 +58,8 @@ export function retargeted(group: FaultGroup, one: NodeId, other: NodeId): Fault
   const swap = (target: Target): Target => (target === 'subject' ? target : swapNode(target));
   return group.map((fault) => {
     const renamed = retarget(fault, swap);
-    return 'at' in renamed || renamed.when.node === undefined ? renamed
+    return 'at' in renamed || renamed.when.node === undefined
+      ? renamed
       : { ...renamed, when: { ...renamed.when, node: swapNode(renamed.when.node) } };
   });
 }
@@ -85,6 +90,7 @@ export function stretched(group: FaultGroup, stream: Stream, chaosUs: Micros): F
  */
 export function recounted(group: FaultGroup, stream: Stream): FaultGroup {
   const by = stream.pick([-4, -2, -1, 1, 1, 2, 4]);
-  return group.map((fault) => ('at' in fault ? fault
-    : { ...fault, when: { ...fault.when, nth: Math.max(1, fault.when.nth + by) } }));
+  return group.map((fault) =>
+    'at' in fault ? fault : { ...fault, when: { ...fault.when, nth: Math.max(1, fault.when.nth + by) } },
+  );
 }

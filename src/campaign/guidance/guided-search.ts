@@ -95,11 +95,17 @@ export class GuidedSearch {
     if (number % EXPLORES === 0 || this.corpus.size === 0) return drawPlan(system, profile, number, swarm);
     const stream = new Stream(`guidance/${profile.name}/${from}/${number}`);
     const { fixed } = swarm;
-    const mutated = mutatePlan(this.corpus.pick(stream), {
-      system, swarm: this.systemSwarm, stream,
-      mate: () => this.corpus.pick(stream),
-      stranger: () => drawPlan(system, profile, STRANGERS + stream.next(), swarm),
-    }, `guided/${from}/${number}`);
+    const mutated = mutatePlan(
+      this.corpus.pick(stream),
+      {
+        system,
+        swarm: this.systemSwarm,
+        stream,
+        mate: () => this.corpus.pick(stream),
+        stranger: () => drawPlan(system, profile, STRANGERS + stream.next(), swarm),
+      },
+      `guided/${from}/${number}`,
+    );
     if (fixed === undefined) return mutated;
     const fitting = fixPlan(mutated, system, fixed);
     // A mutation combines parts of two valid plans, which may contradict each other when a value is fixed. In

@@ -8,9 +8,7 @@ import { at } from '../../base/assert.ts';
 import type { Stream } from '../../base/random.ts';
 import type { Json, Plan } from '../../kernel/plan.ts';
 import type { System, SystemSwarm } from '../../system-interface/system.ts';
-import {
-  type FaultGroup, fitted, recounted, retargeted, shifted, sortFaults, stretched,
-} from './fault-groups.ts';
+import { type FaultGroup, fitted, recounted, retargeted, shifted, sortFaults, stretched } from './fault-groups.ts';
 
 /** What a mutation needs in addition to the plan. */
 export interface MutationContext {
@@ -48,22 +46,25 @@ export function mutatePlan(plan: Plan, context: MutationContext, seed: string): 
 }
 
 /** Removes one group of faults, and each of the others with a probability of 25 %. */
-const leaveOut: Mutator = (plan, { stream }) => withGroups(plan, (groups) => {
-  const spared = stream.below(groups.length);
-  return groups.filter((_, i) => i !== spared && !stream.chance(250_000));
-});
+const leaveOut: Mutator = (plan, { stream }) =>
+  withGroups(plan, (groups) => {
+    const spared = stream.below(groups.length);
+    return groups.filter((_, i) => i !== spared && !stream.chance(250_000));
+  });
 
 /** Changes one group of faults. */
-const changeOne: Mutator = (plan, { stream }) => withGroups(plan, (groups) => {
-  const which = stream.below(groups.length);
-  return groups.map((group, i) => (i === which ? changed(group, stream, plan) : group));
-});
+const changeOne: Mutator = (plan, { stream }) =>
+  withGroups(plan, (groups) => {
+    const which = stream.below(groups.length);
+    return groups.map((group, i) => (i === which ? changed(group, stream, plan) : group));
+  });
 
 /** Adds a changed copy of one group. */
-const repeatOne: Mutator = (plan, { stream }) => withGroups(plan, (groups) => {
-  const group = stream.pick(groups);
-  return [...groups, changed(group, stream, plan)];
-});
+const repeatOne: Mutator = (plan, { stream }) =>
+  withGroups(plan, (groups) => {
+    const group = stream.pick(groups);
+    return [...groups, changed(group, stream, plan)];
+  });
 
 /** Adds one to three groups of faults from a newly drawn plan. */
 const addSome: Mutator = (plan, { stream, stranger }) => {
@@ -81,8 +82,7 @@ const crossFaults: Mutator = (plan, { stream, mate }) => {
     const fit = fitted(group, plan.nodes);
     return fit === null ? [] : [fit];
   });
-  const some = (groups: readonly FaultGroup[]): readonly FaultGroup[] =>
-    groups.filter(() => stream.chance(500_000));
+  const some = (groups: readonly FaultGroup[]): readonly FaultGroup[] => groups.filter(() => stream.chance(500_000));
   const faults = [...own.fixed, ...some(own.groups).flat(), ...some(others).flat()];
   return faults.length === 0 ? null : { ...plan, faults };
 };
@@ -101,12 +101,16 @@ const takeChances: Mutator = (plan, { mate, stream }) => {
   const { latency } = plan.network;
   const network = { ...other.network, latency: { ...latency, tailPpm: other.network.latency.tailPpm } };
   const disk = { sync: { ...plan.disk.sync, tailPpm: other.disk.sync.tailPpm }, tornPpm: other.disk.tornPpm };
-  const driftPpm = Object.fromEntries(Object.entries(other.clocks.driftPpm)
-    .filter(([node]) => plan.nodes.includes(Number(node))));
+  const driftPpm = Object.fromEntries(
+    Object.entries(other.clocks.driftPpm).filter(([node]) => plan.nodes.includes(Number(node))),
+  );
   switch (stream.below(3)) {
-    case 0: return { ...plan, network };
-    case 1: return { ...plan, disk };
-    default: return { ...plan, clocks: { driftPpm } };
+    case 0:
+      return { ...plan, network };
+    case 1:
+      return { ...plan, disk };
+    default:
+      return { ...plan, clocks: { driftPpm } };
   }
 };
 
@@ -136,23 +140,35 @@ const takeSetting: Mutator = (plan, { system, swarm, stream, mate }) => {
 };
 
 const MUTATORS: readonly Mutator[] = [
-  leaveOut, changeOne, changeOne, changeOne, repeatOne, addSome, addSome, crossFaults, moveHouse, takeChances, takeHabits,
+  leaveOut,
+  changeOne,
+  changeOne,
+  changeOne,
+  repeatOne,
+  addSome,
+  addSome,
+  crossFaults,
+  moveHouse,
+  takeChances,
+  takeHabits,
   takeSetting,
 ];
 
 function changed(group: FaultGroup, stream: Stream, { nodes, phases }: Plan): FaultGroup {
   switch (stream.below(4)) {
-    case 0: return shifted(group, stream, phases.chaosUs);
-    case 1: return stretched(group, stream, phases.chaosUs);
-    case 2: return 'when' in at(group, 0) ? recounted(group, stream) : shifted(group, stream, phases.chaosUs);
-    default: return retargeted(group, stream.pick(nodes), stream.pick(nodes));
+    case 0:
+      return shifted(group, stream, phases.chaosUs);
+    case 1:
+      return stretched(group, stream, phases.chaosUs);
+    case 2:
+      return 'when' in at(group, 0) ? recounted(group, stream) : shifted(group, stream, phases.chaosUs);
+    default:
+      return retargeted(group, stream.pick(nodes), stream.pick(nodes));
   }
 }
 
 /** Returns null if the plan has no movable fault. */
-function withGroups(
-  plan: Plan, change: (groups: readonly FaultGroup[]) => readonly FaultGroup[],
-): Plan | null {
+function withGroups(plan: Plan, change: (groups: readonly FaultGroup[]) => readonly FaultGroup[]): Plan | null {
   const { groups, fixed } = sortFaults(plan.faults);
   return groups.length === 0 ? null : { ...plan, faults: [...fixed, ...change(groups).flat()] };
 }

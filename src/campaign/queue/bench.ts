@@ -39,7 +39,9 @@ export function openBench(redis: Redis, threads: number, output: Output) {
   const compute = async (task: BatchTask): Promise<BatchResult> => {
     const batch = pool.run(task);
     computing.add(batch);
-    return batch.finally(() => { computing.delete(batch); });
+    return batch.finally(() => {
+      computing.delete(batch);
+    });
   };
 
   const carryOut = async (data: unknown): Promise<void> => {

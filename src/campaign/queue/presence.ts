@@ -22,9 +22,11 @@ export function presenceIn(redis: Redis, group: string) {
       await redis.zadd(key, await now(), member);
       await redis.expire(key, KEPT_SECONDS);
     },
-    leave: async (member: string): Promise<void> => { await redis.zrem(key, member); },
+    leave: async (member: string): Promise<void> => {
+      await redis.zrem(key, member);
+    },
     members: async (): Promise<readonly string[]> => {
-      await redis.zremrangebyscore(key, 0, await now() - GONE_SECONDS);
+      await redis.zremrangebyscore(key, 0, (await now()) - GONE_SECONDS);
       return redis.zrange(key, 0, -1);
     },
   };

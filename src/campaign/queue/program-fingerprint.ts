@@ -29,7 +29,12 @@ function computeFingerprint(): string {
     digest.text(system.name);
     for (const { name } of system.profiles) digest.text(name);
     for (const { id } of variantsOf(system)) digest.text(id);
-    const spec = { source: { type: 'name', name: system.name }, profile: system.profiles[0]?.name ?? '', stopAt: 'end', swarm: {} } as const;
+    const spec = {
+      source: { type: 'name', name: system.name },
+      profile: system.profiles[0]?.name ?? '',
+      stopAt: 'end',
+      swarm: {},
+    } as const;
     const { results } = runBatch({ spec, from: 0, count: TRIED }, system);
     for (const result of results) digest.text(result.type === 'ran' ? result.outcome.digest : result.reason);
   }

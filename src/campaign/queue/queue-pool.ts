@@ -15,7 +15,17 @@ import { answersKey, CAMPAIGNS, queueName, specKey, workersOf } from './names.ts
 import { type Presence, presenceIn, SIGN_MS } from './presence.ts';
 import { programFingerprint } from './program-fingerprint.ts';
 import {
-  AWAY_MS, CONNECT_MS, connectTwice, FAREWELL_MS, isPassing, libraries, PREFIX, type Redis, redisError, shownUrl, within,
+  AWAY_MS,
+  CONNECT_MS,
+  connectTwice,
+  FAREWELL_MS,
+  isPassing,
+  libraries,
+  PREFIX,
+  type Redis,
+  redisError,
+  shownUrl,
+  within,
 } from './redis.ts';
 import { type Answer, type Job, jobOf, packSpec, unpackAnswer } from './wire.ts';
 
@@ -58,7 +68,11 @@ export async function openQueuePool(setup: QueueSetup): Promise<SeedPool> {
   const all = await libraries();
   const [redis, answers] = await connectTwice(setup.url, all);
   const name = queueName(programFingerprint());
-  const queue = new all.bullmq.Queue<Job>(name, { connection: redis, prefix: PREFIX, streams: { events: { maxLen: 100 } } });
+  const queue = new all.bullmq.Queue<Job>(name, {
+    connection: redis,
+    prefix: PREFIX,
+    streams: { events: { maxLen: 100 } },
+  });
   queue.on('error', () => undefined);
   const pool = new QueuePool(setup, queue, redis, answers);
   try {
@@ -107,11 +121,23 @@ class QueuePool implements SeedPool {
 
   /** Registers the campaign, and starts to receive results. */
   async start(): Promise<void> {
-    if (await within(CONNECT_MS, this.lookAfter().then(() => true)) === null) throw new Error('it has stopped answering');
+    if (
+      (await within(
+        CONNECT_MS,
+        this.lookAfter().then(() => true),
+      )) === null
+    )
+      throw new Error('it has stopped answering');
     this.timer = setInterval(() => {
       this.noteAway();
       // Only one check at a time, because a check waits while Redis is unavailable.
-      this.lookingAfter ??= this.lookAfter().catch((error: unknown) => { this.note(error); }).finally(() => { this.lookingAfter = null; });
+      this.lookingAfter ??= this.lookAfter()
+        .catch((error: unknown) => {
+          this.note(error);
+        })
+        .finally(() => {
+          this.lookingAfter = null;
+        });
     }, SIGN_MS);
     void this.listen();
   }
@@ -126,7 +152,9 @@ class QueuePool implements SeedPool {
 
   hurry(): void {
     this.here?.hurry();
-    this.hurryTimer = setTimeout(() => { this.answerAll(); }, HURRY_MS);
+    this.hurryTimer = setTimeout(() => {
+      this.answerAll();
+    }, HURRY_MS);
   }
 
   /** Removes batches that no worker has started, and all other data of the campaign in Redis. */
@@ -139,7 +167,11 @@ class QueuePool implements SeedPool {
     this.answerAll();
     this.answers.disconnect();
     // Redis may be unavailable or refuse the commands. The remaining data then expires.
-    if (this.redis.status === 'ready') await within(FAREWELL_MS, this.leave().catch(() => undefined));
+    if (this.redis.status === 'ready')
+      await within(
+        FAREWELL_MS,
+        this.leave().catch(() => undefined),
+      );
     this.redis.disconnect();
   }
 
@@ -152,14 +184,16 @@ class QueuePool implements SeedPool {
 
   private ask(task: BatchTask): void {
     const options = { jobId: this.jobId(task.from), removeOnComplete: true, removeOnFail: true };
-    this.queue.add('seeds', jobOf(this.id, task), options).catch((error: unknown) => { this.note(error); });
+    this.queue.add('seeds', jobOf(this.id, task), options).catch((error: unknown) => {
+      this.note(error);
+    });
   }
 
   /** Receives results. Each batch counts only once. */
   private async listen(): Promise<void> {
     while (!this.closed) {
       try {
-        const [, bytes] = await this.answers.blpopBuffer(answersKey(this.id), 5) ?? [];
+        const [, bytes] = (await this.answers.blpopBuffer(answersKey(this.id), 5)) ?? [];
         if (bytes !== undefined) this.take(unpackAnswer(bytes));
       } catch (error) {
         this.note(error);
@@ -183,8 +217,16 @@ class QueuePool implements SeedPool {
   private async lookAfter(): Promise<void> {
     await this.redis.set(specKey(this.id), packSpec(this.setup.spec), 'EX', KEPT_SECONDS);
     await this.campaigns.sign(this.member());
-    const threads = (await this.workers.members()).map((member) => Number(member.split(' ')[1])).filter((each) => each >= 1 && each <= MOST_THREADS);
-    this.jobs = Math.min(MOST_JOBS, Math.max(1, threads.reduce((sum, each) => sum + Math.floor(each), 0)));
+    const threads = (await this.workers.members())
+      .map((member) => Number(member.split(' ')[1]))
+      .filter((each) => each >= 1 && each <= MOST_THREADS);
+    this.jobs = Math.min(
+      MOST_JOBS,
+      Math.max(
+        1,
+        threads.reduce((sum, each) => sum + Math.floor(each), 0),
+      ),
+    );
     this.noteAlone(threads.length === 0);
     for (const waiting of this.underWay.values()) {
       if (performance.now() - waiting.seenMs > LOST_MS) await this.lookFor(waiting);
@@ -214,9 +256,11 @@ class QueuePool implements SeedPool {
 
   private noteAlone(isAlone: boolean): void {
     const before = this.aloneSinceMs;
-    this.aloneSinceMs = isAlone ? before ?? performance.now() : null;
+    this.aloneSinceMs = isAlone ? (before ?? performance.now()) : null;
     if (!isAlone || before !== null) return;
-    this.setup.output.note(`no workers are connected; start one or more, on any machine: ${commandLine('worker', '--queue', shownUrl(this.setup.url))}`);
+    this.setup.output.note(
+      `no workers are connected; start one or more, on any machine: ${commandLine('worker', '--queue', shownUrl(this.setup.url))}`,
+    );
   }
 
   /** Reports that Redis is unavailable. Commands would wait without any message. */
@@ -229,7 +273,8 @@ class QueuePool implements SeedPool {
     }
     if (this.awaySinceMs === null) output.note(`--queue ${shownUrl(url)}: Redis has stopped answering; waiting for it`);
     this.awaySinceMs ??= performance.now();
-    if (performance.now() - this.awaySinceMs > AWAY_MS) this.fail(`--queue ${shownUrl(url)}: Redis has not answered for ${AWAY_MS / 60_000} minutes`);
+    if (performance.now() - this.awaySinceMs > AWAY_MS)
+      this.fail(`--queue ${shownUrl(url)}: Redis has not answered for ${AWAY_MS / 60_000} minutes`);
   }
 
   /** Ignores temporary errors, because the command or the batch is repeated later. */

@@ -27,7 +27,9 @@ export async function libraries(): Promise<Libraries> {
   try {
     return { bullmq: await import('bullmq'), ioredis: await import('ioredis') };
   } catch (error) {
-    throw usageError(`--queue needs two packages that are not installed: npm install bullmq@6 ioredis@5 (${printable(reasonOf(error))})`);
+    throw usageError(
+      `--queue needs two packages that are not installed: npm install bullmq@6 ioredis@5 (${printable(reasonOf(error))})`,
+    );
   }
 }
 
@@ -51,15 +53,22 @@ export async function connect(url: string, { ioredis }: Libraries): Promise<Redi
   let isReady = false;
   const redis = new ioredis.Redis(url, {
     // ioredis repeats commands without an answer after it has connected again.
-    maxRetriesPerRequest: null, lazyConnect: true, connectTimeout: CONNECT_MS,
+    maxRetriesPerRequest: null,
+    lazyConnect: true,
+    connectTimeout: CONNECT_MS,
     retryStrategy: (times) => (isReady ? Math.min(100 * times, 2000) : null),
   });
   // Only this event contains the reason of a failed connection. Later errors are followed by a new
   // connection.
   let reason: unknown;
-  redis.on('error', (error) => { if (!isReady) reason ??= error; });
+  redis.on('error', (error) => {
+    if (!isReady) reason ??= error;
+  });
   try {
-    const isThere = await within(CONNECT_MS, redis.connect().then(async () => probe(redis)));
+    const isThere = await within(
+      CONNECT_MS,
+      redis.connect().then(async () => probe(redis)),
+    );
     if (isThere === null) throw new Error('the connection was accepted, but no command was answered');
     isReady = true;
     return redis;
@@ -93,10 +102,13 @@ export async function within<Value>(limitMs: number, result: Promise<Value>): Pr
 export const PREFIX = 'whitewater';
 
 function checkUrl(url: string): void {
-  const isRight = URL.canParse(url) && ['redis:', 'rediss:'].includes(new URL(url).protocol) && new URL(url).hostname !== '';
+  const isRight =
+    URL.canParse(url) && ['redis:', 'rediss:'].includes(new URL(url).protocol) && new URL(url).hostname !== '';
   if (!isRight) {
-    throw usageError(`--queue must be the address of a Redis server, such as redis://127.0.0.1:6379 or rediss://user:password@host:6380; found ${shownUrl(url)} `
-      + '(in a password, write / as %2F, @ as %40 and # as %23)');
+    throw usageError(
+      `--queue must be the address of a Redis server, such as redis://127.0.0.1:6379 or rediss://user:password@host:6380; found ${shownUrl(url)} ` +
+        '(in a password, write / as %2F, @ as %40 and # as %23)',
+    );
   }
 }
 
@@ -105,7 +117,7 @@ function checkUrl(url: string): void {
  * so it is hidden too.
  */
 export function shownUrl(url: string): string {
-  if (!URL.canParse(url)) return 'an address that can\'t be read (not shown, as it may contain a password)';
+  if (!URL.canParse(url)) return "an address that can't be read (not shown, as it may contain a password)";
   const { protocol, username, password, host } = new URL(url);
   const user = username + password === '' ? '' : password === '' ? '***@' : `${username}:***@`;
   return printable(`${protocol}//${user}${host}`);
@@ -121,23 +133,38 @@ export function isPassing(error: unknown): boolean {
 
 /** Whether Redis refused a command, and would refuse it again. */
 export function isRefusal(error: unknown): boolean {
-  return error instanceof Error && !isPassing(error) && (error.name === 'ReplyError' || error.message.startsWith('Redis version needs'));
+  return (
+    error instanceof Error &&
+    !isPassing(error) &&
+    (error.name === 'ReplyError' || error.message.startsWith('Redis version needs'))
+  );
 }
 
 const ADVICE: readonly (readonly [pattern: RegExp, advice: string])[] = [
-  [/NOAUTH|WRONGPASS/, 'it requires a valid user name and password; add them to the address: redis://user:password@host'],
+  [
+    /NOAUTH|WRONGPASS/,
+    'it requires a valid user name and password; add them to the address: redis://user:password@host',
+  ],
   [/NOPERM|ACL failure/, 'this user may not run a command that is needed; docs/distributed.md has the permissions'],
   [/READONLY/, 'it is a read-only replica; use the address of the primary'],
-  [/CROSSSLOT|MOVED|CLUSTERDOWN/, 'it runs in cluster mode, which is not supported; use a Redis server without cluster mode'],
+  [
+    /CROSSSLOT|MOVED|CLUSTERDOWN/,
+    'it runs in cluster mode, which is not supported; use a Redis server without cluster mode',
+  ],
   [/OOM/, 'its memory is full; raise maxmemory, or free some'],
-  [/MISCONF/, 'it accepts no writes, because it can\'t save its data; check its disk and its log'],
-  [/certificate|SSL|TLS|ssl/, 'its certificate was not accepted; use rediss:// for a server with TLS, and redis:// for one without'],
+  [/MISCONF/, "it accepts no writes, because it can't save its data; check its disk and its log"],
+  [
+    /certificate|SSL|TLS|ssl/,
+    'its certificate was not accepted; use rediss:// for a server with TLS, and redis:// for one without',
+  ],
 ];
 
 /** Returns an error that says what is wrong and what to do, and ends with the original message. */
 export function redisError(url: string, error: unknown): CliError {
   const reason = reasonOf(error);
-  const usual = isRefusal(error) ? 'it refused a command' : 'no Redis server answers at this address; start one, or check the address';
+  const usual = isRefusal(error)
+    ? 'it refused a command'
+    : 'no Redis server answers at this address; start one, or check the address';
   const advice = ADVICE.find(([pattern]) => pattern.test(reason))?.[1] ?? usual;
   return failure(`--queue ${shownUrl(url)}: ${advice} (${printable(reason)})`);
 }

@@ -31,14 +31,19 @@ const text = z.string().max(100_000);
 const stopAt = z.enum(['rule', 'outcome', 'client', 'end']);
 
 const specSchema = z.strictObject({
-  system: text, profile: text, mutant: text.optional(), nodes: z.int().min(1).max(15).optional(), fixed: z.record(text, z.json()).optional(), stopAt,
+  system: text,
+  profile: text,
+  mutant: text.optional(),
+  nodes: z.int().min(1).max(15).optional(),
+  fixed: z.record(text, z.json()).optional(),
+  stopAt,
   known: z.array(text).max(10_000),
 });
 
 /** Returns the settings that all jobs of a campaign share, as text for Redis. */
 export function packSpec({ source, profile, swarm, stopAt: stop, known }: SeedSpec): string {
   if (source.type !== 'name') throw new Error('only registered systems travel');
-  return JSON.stringify({ system: source.name, profile, ...swarm, stopAt: stop, known: [...known ?? []] });
+  return JSON.stringify({ system: source.name, profile, ...swarm, stopAt: stop, known: [...(known ?? [])] });
 }
 
 /** Returns null if the text is invalid, or if this program does not have the system, profile or mutant. */
@@ -55,15 +60,24 @@ export function unpackSpec(json: string): SeedSpec | null {
 }
 
 const jobSchema = z.strictObject({
-  campaign: z.string().regex(/^[0-9a-f-]{36}$/), from: seed, count: z.int().min(1).max(MOST_SEEDS),
-  until: z.enum(['rule', 'outcome', 'client', 'any']).optional(), plans: z.array(z.unknown()).max(MOST_SEEDS).optional(),
+  campaign: z.string().regex(/^[0-9a-f-]{36}$/),
+  from: seed,
+  count: z.int().min(1).max(MOST_SEEDS),
+  until: z.enum(['rule', 'outcome', 'client', 'any']).optional(),
+  plans: z.array(z.unknown()).max(MOST_SEEDS).optional(),
 });
 
 /** A batch of seeds. `campaign` identifies the campaign whose `SeedSpec` applies. */
 export type Job = Readonly<z.infer<typeof jobSchema>>;
 
 export function jobOf(campaign: string, { from, count, until, plans }: BatchTask): Job {
-  return { campaign, from, count, ...(until === undefined ? {} : { until }), ...(plans === undefined ? {} : { plans: [...plans] }) };
+  return {
+    campaign,
+    from,
+    count,
+    ...(until === undefined ? {} : { until }),
+    ...(plans === undefined ? {} : { plans: [...plans] }),
+  };
 }
 
 export function parseJob(value: unknown): Job | null {
@@ -79,23 +93,41 @@ export function taskOf({ from, count, until, plans }: Job, spec: SeedSpec): Batc
   });
   const read = parsed?.filter((plan) => plan !== null);
   if (read !== undefined && read.length !== count) return null;
-  return { spec, from, count, ...(until === undefined ? {} : { until }), ...(read === undefined ? {} : { plans: read }) };
+  return {
+    spec,
+    from,
+    count,
+    ...(until === undefined ? {} : { until }),
+    ...(read === undefined ? {} : { plans: read }),
+  };
 }
 
 const measure = z.strictObject({ name: text, unit: z.enum(['us', 'times']), value: amount });
 const resultSchema = z.union([
   z.strictObject({
-    type: z.literal('ran'), seed,
+    type: z.literal('ran'),
+    seed,
     outcome: z.strictObject({
-      verdict: z.enum(['passed', 'violated', 'unknown']), violations: z.array(violationSchema), unknown: text.nullable(),
-      digest: text, events: amount, virtualUs: amount, goals: z.record(text, amount), measures: z.array(measure).exactOptional(), tookEffect: amount.exactOptional(),
+      verdict: z.enum(['passed', 'violated', 'unknown']),
+      violations: z.array(violationSchema),
+      unknown: text.nullable(),
+      digest: text,
+      events: amount,
+      virtualUs: amount,
+      goals: z.record(text, amount),
+      measures: z.array(measure).exactOptional(),
+      tookEffect: amount.exactOptional(),
     }),
     states: z.array(z.int()).exactOptional(),
     measured: z.strictObject({ struck: z.array(z.tuple([text, amount])), answered: amount }).exactOptional(),
   }),
   z.strictObject({ type: z.literal('broken'), seed, reason: text }),
 ]);
-const answerSchema = z.strictObject({ from: seed, results: z.array(resultSchema).min(1).max(MOST_SEEDS), wallMs: z.number().min(0) });
+const answerSchema = z.strictObject({
+  from: seed,
+  results: z.array(resultSchema).min(1).max(MOST_SEEDS),
+  wallMs: z.number().min(0),
+});
 
 /** The results of a job, starting with the seed `from`. */
 export interface Answer extends BatchResult {
@@ -111,7 +143,9 @@ export function unpackAnswer(bytes: Buffer): Answer | null {
   const parsed = jsonText(answerSchema).safeParse(unzipped(bytes));
   if (!parsed.success) return null;
   const { from, results, wallMs } = parsed.data;
-  return results.every((result, i) => result.seed === from + i) ? { from, results: results satisfies readonly SeedResult[], wallMs } : null;
+  return results.every((result, i) => result.seed === from + i)
+    ? { from, results: results satisfies readonly SeedResult[], wallMs }
+    : null;
 }
 
 function unzipped(bytes: Buffer): string {

@@ -14,7 +14,18 @@ import { type Bench, openBench } from './bench.ts';
 import { CAMPAIGNS, queueName, workersOf } from './names.ts';
 import { presenceIn, SIGN_MS } from './presence.ts';
 import { programFingerprint } from './program-fingerprint.ts';
-import { AWAY_MS, connectTwice, FAREWELL_MS, isRefusal, libraries, PREFIX, type Redis, redisError, shownUrl, within } from './redis.ts';
+import {
+  AWAY_MS,
+  connectTwice,
+  FAREWELL_MS,
+  isRefusal,
+  libraries,
+  PREFIX,
+  type Redis,
+  redisError,
+  shownUrl,
+  within,
+} from './redis.ts';
 
 export interface WorkerRequest {
   readonly url: string;
@@ -54,13 +65,27 @@ async function workUntil(stop: AbortController, request: WorkerRequest, output: 
   const attendance = attend(stop, request, redis, queue, bench);
   const worker = new all.bullmq.Worker(queue, async ({ data }: { readonly data: unknown }) => bench.workOn(data), {
     // One more than the number of threads, so that the next batch is ready when a thread becomes free.
-    connection: blocking, prefix: PREFIX, concurrency: jobs + 1, lockDuration: LOCK_MS, stalledInterval: LOCK_MS / 2, maxStalledCount: MOST_STALLED,
-    drainDelay: WAIT_SECONDS, autorun: false,
+    connection: blocking,
+    prefix: PREFIX,
+    concurrency: jobs + 1,
+    lockDuration: LOCK_MS,
+    stalledInterval: LOCK_MS / 2,
+    maxStalledCount: MOST_STALLED,
+    drainDelay: WAIT_SECONDS,
+    autorun: false,
   });
-  worker.on('error', (error) => { attendance.note(error); });
-  worker.on('failed', (_job, error) => { attendance.note(error); });
-  const running = worker.run().catch((error: unknown) => { attendance.note(error); });
-  output.note(`running seeds from ${shownUrl(url)} with ${counted(jobs, 'thread')}; press Ctrl-C to stop after the current batches`);
+  worker.on('error', (error) => {
+    attendance.note(error);
+  });
+  worker.on('failed', (_job, error) => {
+    attendance.note(error);
+  });
+  const running = worker.run().catch((error: unknown) => {
+    attendance.note(error);
+  });
+  output.note(
+    `running seeds from ${shownUrl(url)} with ${counted(jobs, 'thread')}; press Ctrl-C to stop after the current batches`,
+  );
   try {
     await attendance.untilOver();
   } finally {
@@ -69,7 +94,11 @@ async function workUntil(stop: AbortController, request: WorkerRequest, output: 
     blocking.disconnect();
   }
   const result = bench.result();
-  output.result(result, () => `${counted(result.seeds, 'seed')} run${result.refused === 0 ? '' : `, ${counted(result.refused, 'job')} refused`}`);
+  output.result(
+    result,
+    () =>
+      `${counted(result.seeds, 'seed')} run${result.refused === 0 ? '' : `, ${counted(result.refused, 'job')} refused`}`,
+  );
   return EXIT.passed;
 }
 
@@ -123,14 +152,20 @@ function attend(stop: AbortController, request: WorkerRequest, redis: Redis, que
     const now = performance.now();
     if (redis.status === 'ready') seenMs = now;
     else if (now - seenMs > AWAY_MS) {
-      note(failure(`--queue ${shownUrl(url)}: Redis has not answered for ${AWAY_MS / 60_000} minutes; start the worker again when it does`));
+      note(
+        failure(
+          `--queue ${shownUrl(url)}: Redis has not answered for ${AWAY_MS / 60_000} minutes; start the worker again when it does`,
+        ),
+      );
     }
   };
   /** Waits until the worker must end. Throws the error that caused this, if there is one. */
   const untilOver = async (): Promise<void> => {
     while (!stop.signal.aborted && bench.idleSeconds() < idleSeconds) {
       checkConnection();
-      signing ??= sign().finally(() => { signing = null; });
+      signing ??= sign().finally(() => {
+        signing = null;
+      });
       await sleep(SIGN_MS, undefined, { signal: stop.signal }).catch(() => undefined);
     }
     if (ending !== null) throw ending;
@@ -143,6 +178,8 @@ async function refuseStrangers(redis: Redis, queue: string): Promise<void> {
   const queues = (await presenceIn(redis, CAMPAIGNS).members()).map((member) => member.split(' ')[1] ?? '');
   const [other] = queues;
   if (other === undefined || queues.includes(queue)) return;
-  throw usageError('this worker and the waiting campaign have different versions, systems or mutants '
-    + `(${queue} here, ${printable(other)} there); install the same program on both machines`);
+  throw usageError(
+    'this worker and the waiting campaign have different versions, systems or mutants ' +
+      `(${queue} here, ${printable(other)} there); install the same program on both machines`,
+  );
 }

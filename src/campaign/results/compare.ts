@@ -55,7 +55,7 @@ export function compareCampaigns(before: CampaignSummary, after: CampaignSummary
   const both = all.filter(({ before: { count: was }, after: { count: is } }) => was > 0 && is > 0);
   const changed = both.filter(({ chance }) => chance < BEYOND_CHANCE);
   const goals = ({ sometimes }: CampaignSummary): readonly string[] =>
-    (before.failed + after.failed > 0 ? [] : Object.keys(sometimes).filter((goal) => (sometimes[goal] ?? 0) > 0));
+    before.failed + after.failed > 0 ? [] : Object.keys(sometimes).filter((goal) => (sometimes[goal] ?? 0) > 0);
   return {
     new: all.filter(({ signature, before: { count } }) => count === 0 && !known.has(signature)),
     gone: all.filter(({ after: { count } }) => count === 0),
@@ -69,13 +69,21 @@ export function compareCampaigns(before: CampaignSummary, after: CampaignSummary
 
 function compared(before: CampaignSummary, after: CampaignSummary): ComparedSignature[] {
   const signatures = new Map([...before.signatures, ...after.signatures].map((group) => [group.signature, group]));
-  const frequency = ({ signatures: groups, seeds }: CampaignSummary, signature: string): Frequency =>
-    ({ count: groups.find((group) => group.signature === signature)?.count ?? 0, seeds });
+  const frequency = ({ signatures: groups, seeds }: CampaignSummary, signature: string): Frequency => ({
+    count: groups.find((group) => group.signature === signature)?.count ?? 0,
+    seeds,
+  });
   return [...signatures.values()].map(({ signature, checker, class: checkerClass, firstSeed }) => {
     const [was, is] = [frequency(before, signature), frequency(after, signature)];
     const told = [...after.violations, ...before.violations].find((violation) => violation.signature === signature);
     return {
-      signature, checker, class: checkerClass, before: was, after: is, firstSeed, replay: told?.replay ?? null,
+      signature,
+      checker,
+      class: checkerClass,
+      before: was,
+      after: is,
+      firstSeed,
+      replay: told?.replay ?? null,
       chance: isRarer(was, is) ? chanceOfFewer(was, is) : chanceOfFewer(is, was),
     };
   });
@@ -91,14 +99,22 @@ function isRarer(before: Frequency, after: Frequency): boolean {
  */
 export function chanceOfFewer(before: Frequency, after: Frequency): number {
   const all = before.count + after.count;
-  assert(before.count <= before.seeds && after.count <= after.seeds, 'no more seeds show it than there are', before, after);
+  assert(
+    before.count <= before.seeds && after.count <= after.seeds,
+    'no more seeds show it than there are',
+    before,
+    after,
+  );
   if (all === 0) return 1;
   const least = Math.max(0, all - before.seeds);
   const most = Math.min(all, after.seeds);
   // The ratio of the probabilities of k + 1 and k seeds. The weights are computed from the most likely k in
   // both directions, so that no relevant weight underflows.
   const up = (k: number): number => ((after.seeds - k) / (k + 1)) * ((all - k) / (before.seeds - all + k + 1));
-  const middle = Math.min(most, Math.max(least, Math.floor(((all + 1) * (after.seeds + 1)) / (before.seeds + after.seeds + 2))));
+  const middle = Math.min(
+    most,
+    Math.max(least, Math.floor(((all + 1) * (after.seeds + 1)) / (before.seeds + after.seeds + 2))),
+  );
   const weights = new Array<number>(most - least + 1).fill(0);
   weights[middle - least] = 1;
   for (let k = middle; k < most; k++) weights[k + 1 - least] = at(weights, k - least) * up(k);

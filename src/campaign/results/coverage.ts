@@ -69,8 +69,13 @@ export class Coverage {
   figures(independent: boolean): CoverageFigures {
     const { runs, seenOnce, seenTwice, full } = this;
     return {
-      runs, states: this.counts.length, newStatesByTenth: this.newStatesByTenth(), seenOnce, seenTwice,
-      estimate: independent && runs > 0 && !full ? this.estimate() : null, full,
+      runs,
+      states: this.counts.length,
+      newStatesByTenth: this.newStatesByTenth(),
+      seenOnce,
+      seenTwice,
+      estimate: independent && runs > 0 && !full ? this.estimate() : null,
+      full,
     };
   }
 
@@ -134,7 +139,7 @@ export class Coverage {
    */
   private estimate(): CoverageFigures['estimate'] {
     const { runs, seenOnce, seenTwice, lonely } = this;
-    const unseen = ((runs - 1) / runs) * (seenOnce * (seenOnce - 1)) / (2 * (seenTwice + 1));
+    const unseen = (((runs - 1) / runs) * (seenOnce * (seenOnce - 1))) / (2 * (seenTwice + 1));
     return { chanceOfNew: Math.round((10_000 * lonely.size) / runs) / 10_000, unseenAtLeast: Math.round(unseen) };
   }
 }

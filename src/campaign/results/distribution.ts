@@ -47,11 +47,19 @@ export class Distribution {
   figures(): DistributionFigures | null {
     if (this.count === 0) return null;
     const { count, min, max } = this;
-    const bars = [...this.counts].sort(([a], [b]) => a - b)
+    const bars = [...this.counts]
+      .sort(([a], [b]) => a - b)
       .map(([step, inStep]) => ({ from: startOf(step), to: startOf(step + 1), count: inStep }));
     const quantile = (percent: number): number => clamp(quantileOf(bars, Math.ceil((count * percent) / 100)), min, max);
     return {
-      count, min, max, mean: Math.round(this.sum / count), median: quantile(50), p90: quantile(90), p99: quantile(99), bars,
+      count,
+      min,
+      max,
+      mean: Math.round(this.sum / count),
+      median: quantile(50),
+      p90: quantile(90),
+      p99: quantile(99),
+      bars,
     };
   }
 }

@@ -60,7 +60,9 @@ export class FiguresFold {
   figures(situations: CampaignFigures['situations']): CampaignFigures {
     return {
       runs: this.runs,
-      faults: [...this.faults].map(([fault, counts]) => ({ fault, ...counts })).sort((a, b) => (a.fault < b.fault ? -1 : 1)),
+      faults: [...this.faults]
+        .map(([fault, counts]) => ({ fault, ...counts }))
+        .sort((a, b) => (a.fault < b.fault ? -1 : 1)),
       distributions: [...this.spread].flatMap(([name, { unit, distribution }]) => {
         const figures = distribution.figures();
         return figures === null ? [] : [{ name, unit, ...figures }];

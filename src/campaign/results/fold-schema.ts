@@ -23,47 +23,84 @@ export const coverageSchema = z.object({
   /** For each tenth of the runs, the number of situations that these runs were the first to reach. */
   newStatesByTenth: z.array(whole),
   /** The number of situations that exactly one run reached, and exactly two runs. */
-  seenOnce: whole, seenTwice: whole,
+  seenOnce: whole,
+  seenTwice: whole,
   /** Null if the runs are not independent samples, because the estimates are valid only for those. */
-  estimate: z.object({
-    /** The probability that one more run reaches a new situation. */
-    chanceOfNew: z.number().min(0),
-    /** A lower bound for the number of situations that no run reached. */
-    unseenAtLeast: whole,
-  }).nullable(),
+  estimate: z
+    .object({
+      /** The probability that one more run reaches a new situation. */
+      chanceOfNew: z.number().min(0),
+      /** A lower bound for the number of situations that no run reached. */
+      unseenAtLeast: whole,
+    })
+    .nullable(),
   /** Whether the limit of distinct situations was exceeded. The figures are then too low. */
   full: z.boolean(),
 });
 
 /** The schema of `Violation`. */
 export const violationSchema = z.strictObject({
-  checker: text, class: checkerClass, clause: text, signature: text, message: text, evidence: z.array(text).exactOptional(),
-  involves: z.array(whole).exactOptional(), missed: z.array(z.strictObject({ sentAt: whole, to: whole })).exactOptional(), awaitedSince: whole.exactOptional(), source: text, node: whole.nullable(), event: whole, timeUs: whole,
+  checker: text,
+  class: checkerClass,
+  clause: text,
+  signature: text,
+  message: text,
+  evidence: z.array(text).exactOptional(),
+  involves: z.array(whole).exactOptional(),
+  missed: z.array(z.strictObject({ sentAt: whole, to: whole })).exactOptional(),
+  awaitedSince: whole.exactOptional(),
+  source: text,
+  node: whole.nullable(),
+  event: whole,
+  timeUs: whole,
 });
 
 /** The complete state of a distribution. `min` and `max` are 0 if it is empty. */
 const distributionStateSchema = z.strictObject({
-  count: whole, sum: whole, min: whole, max: whole,
+  count: whole,
+  sum: whole,
+  min: whole,
+  max: whole,
   /** The number of values in each step. */
   steps: z.array(z.tuple([whole, whole])),
 });
 
 /** The complete state of a fold, except for the situations of its runs. */
 const foldSchema = z.strictObject({
-  firstSeed: whole, seeds: whole, passed: whole, failed: whole, knownFailures: whole, unknown: whole, broken: whole, ungrouped: whole,
-  events: whole, virtualUs: whole, digest: z.string().regex(/^[0-9a-f]{32}$/),
+  firstSeed: whole,
+  seeds: whole,
+  passed: whole,
+  failed: whole,
+  knownFailures: whole,
+  unknown: whole,
+  broken: whole,
+  ungrouped: whole,
+  events: whole,
+  virtualUs: whole,
+  digest: z.string().regex(/^[0-9a-f]{32}$/),
   /**
    * All failing seeds that are reported with the same signature, in the order in which the signatures were
    * first found. `isSeen`: whether a kept seed of this group has a violation that clients could observe.
    */
-  groups: z.array(z.strictObject({ signature: text, checker: text, class: checkerClass, count: whole, firstSeed: whole, isSeen: z.boolean() })),
+  groups: z.array(
+    z.strictObject({
+      signature: text,
+      checker: text,
+      class: checkerClass,
+      count: whole,
+      firstSeed: whole,
+      isSeen: z.boolean(),
+    }),
+  ),
   /** How often each goal was reached. */
   goals: z.array(z.tuple([text, whole])),
   /**
    * Failing seeds whose details are kept. `seen` is the violation that clients could observe, which may be
    * `violation` itself, or null if they observed none. `digest` is that of the run.
    */
-  findings: z.array(z.strictObject({ seed: whole, violation: violationSchema, seen: violationSchema.nullable(), digest: text })),
+  findings: z.array(
+    z.strictObject({ seed: whole, violation: violationSchema, seen: violationSchema.nullable(), digest: text }),
+  ),
   /** Seeds whose runs have no verdict. `broken`: whether the program failed. Otherwise, a limit was reached. */
   undecided: z.array(z.strictObject({ seed: whole, reason: text, broken: z.boolean() })),
   figures: z.strictObject({

@@ -17,17 +17,19 @@ import { reportedViolation } from './reported.ts';
 /** The result of one seed. */
 export type SeedResult =
   | {
-    readonly type: 'ran'; readonly seed: number; readonly outcome: Outcome;
-    /** The situations that the cluster reached. Absent if coverage was not measured. */
-    readonly states?: readonly number[];
-    /** Measures for the page of the campaign. Absent if they were not taken. */
-    readonly measured?: RunMeasures;
-    /**
-     * The recording of a run with a violation, if the run can't be repeated: the JSON of `packRecording`, compressed with gzip and
-     * encoded in base64.
-     */
-    readonly recording?: string;
-  }
+      readonly type: 'ran';
+      readonly seed: number;
+      readonly outcome: Outcome;
+      /** The situations that the cluster reached. Absent if coverage was not measured. */
+      readonly states?: readonly number[];
+      /** Measures for the page of the campaign. Absent if they were not taken. */
+      readonly measured?: RunMeasures;
+      /**
+       * The recording of a run with a violation, if the run can't be repeated: the JSON of `packRecording`, compressed with gzip and
+       * encoded in base64.
+       */
+      readonly recording?: string;
+    }
   /** The program itself failed on this seed twice: a worker died, or it threw outside a run. */
   | { readonly type: 'broken'; readonly seed: number; readonly reason: string };
 
@@ -47,7 +49,17 @@ interface Group extends GroupState {
   isSeen: boolean;
 }
 
-const COUNTS = ['seeds', 'passed', 'failed', 'knownFailures', 'unknown', 'broken', 'ungrouped', 'events', 'virtualUs'] as const;
+const COUNTS = [
+  'seeds',
+  'passed',
+  'failed',
+  'knownFailures',
+  'unknown',
+  'broken',
+  'ungrouped',
+  'events',
+  'virtualUs',
+] as const;
 
 export class CampaignFold {
   readonly firstSeed: number;
@@ -131,18 +143,45 @@ export class CampaignFold {
   }
 
   state(): FoldState {
-    const { firstSeed, seeds, passed, failed, knownFailures, unknown, broken, ungrouped, events, virtualUs, findings, undecided } = this;
+    const {
+      firstSeed,
+      seeds,
+      passed,
+      failed,
+      knownFailures,
+      unknown,
+      broken,
+      ungrouped,
+      events,
+      virtualUs,
+      findings,
+      undecided,
+    } = this;
     return {
-      firstSeed, seeds, passed, failed, knownFailures, unknown, broken, ungrouped, events, virtualUs, digest: this.hex(),
-      groups: [...this.groups.values()].map((group) => ({ ...group })), goals: this.goals(),
-      findings: [...findings], undecided: [...undecided], figures: this.figures.state(),
+      firstSeed,
+      seeds,
+      passed,
+      failed,
+      knownFailures,
+      unknown,
+      broken,
+      ungrouped,
+      events,
+      virtualUs,
+      digest: this.hex(),
+      groups: [...this.groups.values()].map((group) => ({ ...group })),
+      goals: this.goals(),
+      findings: [...findings],
+      undecided: [...undecided],
+      figures: this.figures.state(),
     };
   }
 
   private appendGroups({ groups, findings }: FoldState): void {
     for (const { signature, ...group } of groups) {
       if (this.groups.has(signature)) continue;
-      if (this.groups.size < MOST_SIGNATURES) this.groups.set(signature, { signature, ...group, count: 0, isSeen: false });
+      if (this.groups.size < MOST_SIGNATURES)
+        this.groups.set(signature, { signature, ...group, count: 0, isSeen: false });
       else this.ungrouped += group.count;
     }
     // The other fold keeps the first findings of each signature, so the rank of a finding within its group is
@@ -153,7 +192,8 @@ export class CampaignFold {
       const group = this.groups.get(signature);
       const place = (places.get(signature) ?? 0) + 1;
       places.set(signature, place);
-      if (group !== undefined && isWanted(group, group.count + place, finding.seen !== null)) this.findings.push(finding);
+      if (group !== undefined && isWanted(group, group.count + place, finding.seen !== null))
+        this.findings.push(finding);
     }
     for (const { signature, count, isSeen } of groups) {
       const group = this.groups.get(signature);
@@ -170,7 +210,8 @@ export class CampaignFold {
 
   /** Sorted by number of seeds in descending order, then by first seed. */
   signatures(): readonly SignatureGroup[] {
-    return [...this.groups.values()].sort((a, b) => b.count - a.count || a.firstSeed - b.firstSeed)
+    return [...this.groups.values()]
+      .sort((a, b) => b.count - a.count || a.firstSeed - b.firstSeed)
       .map(({ isSeen: _, ...group }) => group);
   }
 

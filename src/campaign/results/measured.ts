@@ -18,11 +18,15 @@ export class Measured {
 
   /** The `Watcher` for the run. */
   readonly watch = (): Observer => ({
-    fault: ({ type }) => { this.strike(type); },
+    fault: ({ type }) => {
+      this.strike(type);
+    },
     undelivered: (_from, _to, _message, reason) => {
       if (reason === 'lost') this.strike('lost message');
     },
-    duplicated: () => { this.strike('duplicated message'); },
+    duplicated: () => {
+      this.strike('duplicated message');
+    },
     crashed: (_node, { torn }) => {
       if (torn) this.strike('torn write');
     },

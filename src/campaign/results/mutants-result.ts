@@ -16,16 +16,20 @@ export function parseMutantsResult(json: unknown): Parsed<MutantsResult> {
 }
 
 /** For each checker, the mutants that it was the first to report. `all` contains the system's checkers. */
-export function checkersOf(mutants: readonly MutantResult[],
-  all: readonly { readonly name: string; readonly class: CheckerClass }[]): readonly CheckerResult[] {
+export function checkersOf(
+  mutants: readonly MutantResult[],
+  all: readonly { readonly name: string; readonly class: CheckerClass }[],
+): readonly CheckerResult[] {
   // No checker observes a node that throws an exception, but it counts as a violation of class `outcome`.
   return [...all, { name: 'no-exception', class: 'outcome' as const }].map(({ name, class: checkerClass }) => ({
     checker: name,
     class: checkerClass,
-    firstOf: mutants.flatMap((mutant) => {
-      const trials = mutant[checkerClass].first.find(([checker]) => checker === name)?.[1];
-      return trials === undefined ? [] : [{ id: mutant.id, trials }];
-    }).sort((one, other) => other.trials - one.trials),
+    firstOf: mutants
+      .flatMap((mutant) => {
+        const trials = mutant[checkerClass].first.find(([checker]) => checker === name)?.[1];
+        return trials === undefined ? [] : [{ id: mutant.id, trials }];
+      })
+      .sort((one, other) => other.trials - one.trials),
   }));
 }
 
@@ -34,7 +38,11 @@ const text = z.string();
 const checkerClass = z.enum(['rule', 'outcome', 'client']);
 
 const mutant = z.object({
-  id: text, area: text, difficulty: z.enum(['easy', 'medium', 'hard', 'very hard']), explanation: text, source: text,
+  id: text,
+  area: text,
+  difficulty: z.enum(['easy', 'medium', 'hard', 'very hard']),
+  explanation: text,
+  source: text,
   /** The profile of the runs. */
   profile: text,
   /** Why no run of this profile can show the mutant. It was not searched for then. Otherwise null. */
@@ -55,21 +63,29 @@ const mutant = z.object({
 });
 
 const control = z.object({
-  id: text, explanation: text, source: text, profile: text, expect: z.enum(['silent', 'caught']),
+  id: text,
+  explanation: text,
+  source: text,
+  profile: text,
+  expect: z.enum(['silent', 'caught']),
   /** Whether the control behaved as expected, and whether no checker reported a violation. */
-  held: z.boolean(), silent: z.boolean(),
+  held: z.boolean(),
+  silent: z.boolean(),
   seeds: whole,
   /**
    * For a control that must not be reported: the goal that counts the behaviour, and how often it was
    * reached. Otherwise the kind of fault, and null.
    */
-  shownBy: text, shown: whole.nullable(),
+  shownBy: text,
+  shown: whole.nullable(),
   /** The first checker that reported a violation, and after how many seeds. */
-  by: text.nullable(), seedsToSpeak: whole.nullable(),
+  by: text.nullable(),
+  seedsToSpeak: whole.nullable(),
 });
 
 const mutantsSchema = z.object({
-  system: text, programVersion: text,
+  system: text,
+  programVersion: text,
   /** The profile for all mutants, if one was given. Null means that each mutant has its own. */
   profile: text.nullable(),
   nodes: whole.nullable(),
@@ -77,13 +93,16 @@ const mutantsSchema = z.object({
   stopAt: checkerClass,
   /** The first seed of each mutant's first trial. */
   from: whole,
-  mutants: z.array(mutant), controls: z.array(control),
+  mutants: z.array(mutant),
+  controls: z.array(control),
   /** The mutants that each checker was the first of its class to report, with the number of trials. */
-  checkers: z.array(z.object({
-    checker: text, class: checkerClass, firstOf: z.array(z.object({ id: text, trials: whole })),
-  })),
+  checkers: z.array(
+    z.object({ checker: text, class: checkerClass, firstOf: z.array(z.object({ id: text, trials: whole })) }),
+  ),
   leftOut: z.array(z.object({ id: text, reason: text })),
   /** The number of seeds in all searches. */
   seeds: whole,
-  events: whole, wallSeconds: z.number().min(0), interrupted: z.boolean(),
+  events: whole,
+  wallSeconds: z.number().min(0),
+  interrupted: z.boolean(),
 });

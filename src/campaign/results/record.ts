@@ -44,16 +44,23 @@ const amount = z.number().min(0);
 const checkerClass = z.enum(['rule', 'outcome', 'client']);
 
 /** The shrunk case of the first failing run with a signature. */
-const shrunk = z.object({
-  file: text, faults: whole, operations: whole, decisions: whole, nodes: whole, events: whole,
-  /**
-   * Whether the case contains all its decisions explicitly. If not, some are still drawn from the seed and
-   * not counted.
-   */
-  writtenOut: z.boolean(),
-  /** Whether nothing more can be removed. False if the attempts were used up before. */
-  complete: z.boolean(),
-}).nullable();
+const shrunk = z
+  .object({
+    file: text,
+    faults: whole,
+    operations: whole,
+    decisions: whole,
+    nodes: whole,
+    events: whole,
+    /**
+     * Whether the case contains all its decisions explicitly. If not, some are still drawn from the seed and
+     * not counted.
+     */
+    writtenOut: z.boolean(),
+    /** Whether nothing more can be removed. False if the attempts were used up before. */
+    complete: z.boolean(),
+  })
+  .nullable();
 
 const violation = z.object({
   /**
@@ -61,12 +68,18 @@ const violation = z.object({
    * from its case.
    */
   seed: whole,
-  checker: text, class: checkerClass, signature: text, message: text,
+  checker: text,
+  class: checkerClass,
+  signature: text,
+  message: text,
   /** Details for the message, one line each. */
   evidence: list,
   /** What clients observed in the same run, or null if they observed no violation. */
   seenByClients: z.object({ checker: text, message: text, evidence: list }).nullable(),
-  source: text, event: whole, case: text.nullable(), replay: text,
+  source: text,
+  event: whole,
+  case: text.nullable(),
+  replay: text,
   /** The file of the shrunk case. Only the first violation with a signature has one. */
   shrunk: text.nullable(),
   /** The first seed with the same signature, or null if this is the first. */
@@ -76,7 +89,11 @@ const violation = z.object({
 });
 
 const signature = z.object({
-  signature: text, checker: text, class: checkerClass, count: whole, firstSeed: whole,
+  signature: text,
+  checker: text,
+  class: checkerClass,
+  count: whole,
+  firstSeed: whole,
   /** The file of a known case with this signature, or null if the signature is new. */
   known: text.nullable(),
   shrunk,
@@ -84,7 +101,9 @@ const signature = z.object({
 
 /** The result of a campaign. `campaign --json` prints it, and the readable summary is derived from it. */
 export const summarySchema = z.object({
-  system: text, profile: text, mutant: text.nullable(),
+  system: text,
+  profile: text,
+  mutant: text.nullable(),
   /**
    * Values that were the same in every run (`--set`), such as `preVote=true`. Absent if all values were
    * drawn.
@@ -97,33 +116,56 @@ export const summarySchema = z.object({
   /** The maximum number of attempts to shrink each new signature. 0 disables shrinking. */
   shrinkAttempts: whole,
   /** Guided campaigns also have their number of generations, and of plans that are kept for mutation. */
-  guided: z.boolean(), generations: whole.exactOptional(), corpusSize: whole.exactOptional(),
+  guided: z.boolean(),
+  generations: whole.exactOptional(),
+  corpusSize: whole.exactOptional(),
   /**
    * The first of the consecutive seeds, and their number. `failed` includes seeds whose violations are not
    * listed, and `knownFailures` is the number of failed seeds with only known violations.
    */
-  firstSeed: whole, seeds: whole, passed: whole, failed: whole, knownFailures: whole, unknown: whole,
+  firstSeed: whole,
+  seeds: whole,
+  passed: whole,
+  failed: whole,
+  knownFailures: whole,
+  unknown: whole,
   /** The first few violations of each new signature. */
   violations: z.array(violation),
   signatures: z.array(signature),
   /** The first hundred runs without a verdict. Guided campaigns also save their cases. */
-  undecided: z.array(z.object({
-    seed: whole, reason: text, broken: z.boolean(), case: text.nullable().exactOptional(), replay: text.exactOptional(),
-  })),
+  undecided: z.array(
+    z.object({
+      seed: whole,
+      reason: text,
+      broken: z.boolean(),
+      case: text.nullable().exactOptional(),
+      replay: text.exactOptional(),
+    }),
+  ),
   /** `wallSeconds` does not include the time for shrinking. */
-  events: whole, virtualSeconds: amount, wallSeconds: amount, wallSecondsShrinking: amount, eventsPerSecond: amount, digest: text,
+  events: whole,
+  virtualSeconds: amount,
+  wallSeconds: amount,
+  wallSecondsShrinking: amount,
+  eventsPerSecond: amount,
+  digest: text,
   sometimes: z.record(text, whole),
   /** Null if the system does not distinguish situations. */
   coverage: coverageSchema.extend({ goalsNeverReached: list }).nullable(),
-  interrupted: z.boolean(), error: text.exactOptional(),
+  interrupted: z.boolean(),
+  error: text.exactOptional(),
 });
 
 const distributionSchema = z.object({
-  count: whole.min(1), min: whole, max: whole,
+  count: whole.min(1),
+  min: whole,
+  max: whole,
   /** Rounded to a whole number. */
   mean: whole,
   /** The median and the 90th and 99th percentile, to the accuracy of the steps. */
-  median: whole, p90: whole, p99: whole,
+  median: whole,
+  p90: whole,
+  p99: whole,
   /**
    * The number of values that are at least `from` and less than `to`. In ascending order, without empty bars.
    */
@@ -150,12 +192,20 @@ const figures = z.object({
 });
 
 const recordSchema = z.object({
-  document: z.literal(DOCUMENT), formatVersion: z.literal(RECORD_VERSION),
+  document: z.literal(DOCUMENT),
+  formatVersion: z.literal(RECORD_VERSION),
   /** `wallNodeVersion` is the version of Node.js. */
-  programVersion: text, wallNodeVersion: text, wallWorkers: whole,
+  programVersion: text,
+  wallNodeVersion: text,
+  wallWorkers: whole,
   /** The options of the campaign. Null means that an option was not given. */
   settings: z.object({
-    seeds: whole.nullable(), seconds: amount.nullable(), from: whole, nodes: whole.nullable(), stopAt: text, stopOnFirst: z.boolean(),
+    seeds: whole.nullable(),
+    seconds: amount.nullable(),
+    from: whole,
+    nodes: whole.nullable(),
+    stopAt: text,
+    stopOnFirst: z.boolean(),
     known: text.nullable(),
   }),
   /** The command that repeats the whole campaign, even if the campaign was resumed or extended. */

@@ -55,19 +55,37 @@ export function summarise(fold: CampaignFold, setup: CampaignSetup, course: Camp
     ...what,
     guided: guidance !== null,
     ...guidance,
-    firstSeed, seeds, passed, failed, knownFailures, unknown,
+    firstSeed,
+    seeds,
+    passed,
+    failed,
+    knownFailures,
+    unknown,
     violations: fold.findings.map(({ seed, violation, seen }) => {
       const saved = course.saved.get(seed);
       const { checker, class: checkerClass, signature, message, source, event } = violation;
       const isFirst = firstSeeds.get(signature) === seed;
-      return { seed, checker, class: checkerClass, signature, message, evidence: violation.evidence ?? [],
-        seenByClients: seenByClients(seen, violation), source, event,
-        case: saved?.file ?? null, replay: saved?.replay ?? '', ...(saved?.page === undefined ? {} : { page: saved.page }),
-        shrunk: isFirst ? course.shrunk.get(signature)?.file ?? null : null,
-        sameAs: isFirst ? null : firstSeeds.get(signature) ?? null };
+      return {
+        seed,
+        checker,
+        class: checkerClass,
+        signature,
+        message,
+        evidence: violation.evidence ?? [],
+        seenByClients: seenByClients(seen, violation),
+        source,
+        event,
+        case: saved?.file ?? null,
+        replay: saved?.replay ?? '',
+        ...(saved?.page === undefined ? {} : { page: saved.page }),
+        shrunk: isFirst ? (course.shrunk.get(signature)?.file ?? null) : null,
+        sameAs: isFirst ? null : (firstSeeds.get(signature) ?? null),
+      };
     }),
     signatures: signatures.map((group) => ({
-      ...group, known: course.known.get(group.signature) ?? null, shrunk: course.shrunk.get(group.signature) ?? null,
+      ...group,
+      known: course.known.get(group.signature) ?? null,
+      shrunk: course.shrunk.get(group.signature) ?? null,
     })),
     undecided: fold.undecided.map((undecided) => {
       const saved = course.saved.get(undecided.seed);
@@ -88,7 +106,13 @@ export function summarise(fold: CampaignFold, setup: CampaignSetup, course: Camp
 
 function coverageOf(fold: CampaignFold, figures: CoverageFigures): CampaignSummary['coverage'] {
   if (figures.runs === 0) return null;
-  return { ...figures, goalsNeverReached: fold.goals().filter(([, count]) => count === 0).map(([goal]) => goal) };
+  return {
+    ...figures,
+    goalsNeverReached: fold
+      .goals()
+      .filter(([, count]) => count === 0)
+      .map(([goal]) => goal),
+  };
 }
 
 /**

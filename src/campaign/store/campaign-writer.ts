@@ -69,16 +69,20 @@ export class CampaignWriter {
     const { seed, outcome, states } = result;
     const { verdict, events, virtualUs, digest } = outcome;
     this.outcomes.push([this.id, seed, verdict, events, virtualUs, digest, fold.toldOf(outcome)?.signature ?? null]);
-    this.situations.push(states === undefined || all ? states ?? null : fold.coverage.telling(states));
+    this.situations.push(states === undefined || all ? (states ?? null) : fold.coverage.telling(states));
   }
 
   commit(fold: CampaignFold, stage: Stage): void {
     const state = fold.state();
-    const { statements: { outcome, situations }, id } = this;
+    const {
+      statements: { outcome, situations },
+      id,
+    } = this;
     this.write(() => {
       this.writeProgress(state, fold, stage);
       for (const row of this.outcomes) outcome.run(...row);
-      if (this.situations.length > 0) situations.run(id, fold.nextSeed - this.situations.length, packSituations(this.situations));
+      if (this.situations.length > 0)
+        situations.run(id, fold.nextSeed - this.situations.length, packSituations(this.situations));
       this.writeFound(state);
       if (stage.corpus !== undefined) this.writeCorpus(stage.corpus);
     });
@@ -108,21 +112,45 @@ export class CampaignWriter {
     this.write(() => this.statements.end.run(status, wallSecondsShrinking, error, this.id));
   }
 
-  private writeProgress(state: FoldState, fold: CampaignFold, { seedsOver, stopped, wallSeconds, corpus }: Stage): void {
-    const { seeds, passed, failed, knownFailures, unknown, broken, ungrouped, events, virtualUs, digest, figures } = state;
+  private writeProgress(
+    state: FoldState,
+    fold: CampaignFold,
+    { seedsOver, stopped, wallSeconds, corpus }: Stage,
+  ): void {
+    const { seeds, passed, failed, knownFailures, unknown, broken, ungrouped, events, virtualUs, digest, figures } =
+      state;
     const coverage = seedsOver ? JSON.stringify(fold.coverage.figures(corpus === undefined)) : null;
-    this.statements.progress.run(seedsOver ? 1 : 0, stopped ? 1 : 0, seeds, passed, failed, knownFailures, unknown, broken, ungrouped, events, virtualUs, digest,
-      JSON.stringify(figures), coverage, wallSeconds, this.id);
+    this.statements.progress.run(
+      seedsOver ? 1 : 0,
+      stopped ? 1 : 0,
+      seeds,
+      passed,
+      failed,
+      knownFailures,
+      unknown,
+      broken,
+      ungrouped,
+      events,
+      virtualUs,
+      digest,
+      JSON.stringify(figures),
+      coverage,
+      wallSeconds,
+      this.id,
+    );
   }
 
   private writeFound({ goals, groups, findings, undecided }: FoldState): void {
     const { statements, id } = this;
     for (const [goal, count] of goals) statements.goal.run(id, goal, count);
     for (const { signature, checker, class: checkerClass, count, firstSeed, isSeen } of groups) {
-      if (this.counts.get(signature) !== count) statements.signature.run(id, signature, checker, checkerClass, count, firstSeed, isSeen ? 1 : 0);
+      if (this.counts.get(signature) !== count)
+        statements.signature.run(id, signature, checker, checkerClass, count, firstSeed, isSeen ? 1 : 0);
     }
-    for (const finding of findings.slice(this.findings)) statements.finding.run(id, finding.seed, JSON.stringify(finding));
-    for (const { seed, reason, broken } of undecided.slice(this.undecided)) statements.undecided.run(id, seed, reason, broken ? 1 : 0);
+    for (const finding of findings.slice(this.findings))
+      statements.finding.run(id, finding.seed, JSON.stringify(finding));
+    for (const { seed, reason, broken } of undecided.slice(this.undecided))
+      statements.undecided.run(id, seed, reason, broken ? 1 : 0);
   }
 
   private writeCorpus(corpus: readonly KeptPlan[]): void {
@@ -141,7 +169,10 @@ export class CampaignWriter {
     database.write(() => {
       const { changes } = this.statements.touch.run(new Date().toISOString(), id, writer);
       this.isLost = changes === 0;
-      if (this.isLost) throw failure(`${printable(shown(database.file))}: another process has continued or deleted campaign ${id}, so this one stops`);
+      if (this.isLost)
+        throw failure(
+          `${printable(shown(database.file))}: another process has continued or deleted campaign ${id}, so this one stops`,
+        );
       body();
     });
   }
@@ -159,7 +190,8 @@ function timesPicked(corpus: readonly KeptPlan[]): ReadonlyMap<number, number> {
 function prepare(database: Database) {
   return {
     touch: database.prepare('UPDATE campaigns SET updated = ? WHERE id = ? AND writer = ?'),
-    progress: database.prepare(`UPDATE campaigns SET seeds_over = ?, stopped = ?, seeds = ?, passed = ?, failed = ?, known_failures = ?, unknown = ?,
+    progress:
+      database.prepare(`UPDATE campaigns SET seeds_over = ?, stopped = ?, seeds = ?, passed = ?, failed = ?, known_failures = ?, unknown = ?,
       broken = ?, ungrouped = ?, events = ?, virtual_us = ?, digest = ?, figures = ?, coverage = ?, wall_seconds = ? WHERE id = ?`),
     end: database.prepare('UPDATE campaigns SET status = ?, wall_seconds_shrinking = ?, error = ? WHERE id = ?'),
     outcome: database.prepare('INSERT INTO outcomes VALUES (?, ?, ?, ?, ?, ?, ?)'),

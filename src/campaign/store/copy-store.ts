@@ -13,7 +13,9 @@ import { basename, join } from 'node:path';
  */
 export function copyStore(file: string, copy: (from: string, to: string) => void = copyFileSync): string | null {
   const folder = mkdtempSync(join(tmpdir(), 'whitewater-'));
-  const remove = (): void => { rmSync(folder, { recursive: true, force: true }); };
+  const remove = (): void => {
+    rmSync(folder, { recursive: true, force: true });
+  };
   process.once('exit', remove);
   const before = stateOf(file);
   for (const path of [file, `${file}-wal`].filter((each) => existsSync(each))) {
@@ -29,8 +31,10 @@ export function copyStore(file: string, copy: (from: string, to: string) => void
 
 /** Returns a text that changes with every write to the store, and when a process opens it for writing. */
 function stateOf(file: string): string {
-  return [file, `${file}-wal`, `${file}-shm`].map((path) => {
-    const stat = statSync(path, { bigint: true, throwIfNoEntry: false });
-    return stat === undefined ? 'none' : [stat.ino, stat.size, stat.mtimeNs, stat.ctimeNs].join(' ');
-  }).join('\n');
+  return [file, `${file}-wal`, `${file}-shm`]
+    .map((path) => {
+      const stat = statSync(path, { bigint: true, throwIfNoEntry: false });
+      return stat === undefined ? 'none' : [stat.ino, stat.size, stat.mtimeNs, stat.ctimeNs].join(' ');
+    })
+    .join('\n');
 }

@@ -54,9 +54,14 @@ export class Database {
     this.folder = folder;
     this.file = join(folder, STORE_FILE);
     neededSqlite();
-    if (mode === 'create') this.guard(() => { makeStore(this.file); });
+    if (mode === 'create')
+      this.guard(() => {
+        makeStore(this.file);
+      });
     if (!existsSync(this.file)) {
-      throw usageError(`${printable(folder)}: contains no campaigns (${STORE_FILE} does not exist); to run one: ${commandLine('campaign', '--out', folder)}`);
+      throw usageError(
+        `${printable(folder)}: contains no campaigns (${STORE_FILE} does not exist); to run one: ${commandLine('campaign', '--out', folder)}`,
+      );
     }
     this.connection = this.guard(() => (mode === 'read' ? this.openToRead() : this.open(this.file)));
   }
@@ -135,16 +140,20 @@ export class Database {
   private checkOwner(connection: Connection): void {
     const { file } = this;
     if (headerValue(connection, 'application_id') !== APPLICATION_ID) {
-      throw usageError(`${printable(shown(file))}: is a database of another program; choose another folder with --out DIR`);
+      throw usageError(
+        `${printable(shown(file))}: is a database of another program; choose another folder with --out DIR`,
+      );
     }
     const version = headerValue(connection, 'user_version');
     if (version > SCHEMA_VERSION) {
-      throw usageError(`${printable(shown(file))}: was written by a later version of this program (format ${version}; this version supports up to ${SCHEMA_VERSION}); `
-        + 'use that version, or choose another folder with --out DIR');
+      throw usageError(
+        `${printable(shown(file))}: was written by a later version of this program (format ${version}; this version supports up to ${SCHEMA_VERSION}); ` +
+          'use that version, or choose another folder with --out DIR',
+      );
     }
   }
 
-  private* guardRows(rows: Iterable<unknown>): Iterable<unknown> {
+  private *guardRows(rows: Iterable<unknown>): Iterable<unknown> {
     try {
       yield* rows;
     } catch (error) {

@@ -17,7 +17,9 @@ export const settingsSchema = z.strictObject({
   profile: text.nullable(),
   nodes: whole.nullable(),
   /** Values that were the same in every run (`--set`). Absent: all values were drawn. */
-  fixed: z.custom<FixedValues>((value) => typeof value === 'object' && value !== null, 'must be an object').exactOptional(),
+  fixed: z
+    .custom<FixedValues>((value) => typeof value === 'object' && value !== null, 'must be an object')
+    .exactOptional(),
   stopAt: z.enum(['rule', 'outcome', 'client', 'end']),
   stopOnFirst: z.boolean(),
   shrinkAttempts: whole.nullable(),
@@ -31,7 +33,12 @@ export const settingsSchema = z.strictObject({
   merged: z.boolean(),
   /** Further details for the summary. */
   setup: z.strictObject({
-    system: text, profile: text, mutant: text.nullable(), unreachable: text.nullable(), beyondModel: z.boolean(), shrinkAttempts: whole,
+    system: text,
+    profile: text,
+    mutant: text.nullable(),
+    unreachable: text.nullable(),
+    beyondModel: z.boolean(),
+    shrinkAttempts: whole,
   }),
 });
 

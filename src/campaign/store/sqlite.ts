@@ -22,7 +22,9 @@ export function loadSqlite(): LoadedSqlite {
   const require = createRequire(import.meta.url);
   try {
     const sqlite: unknown = require(PACKAGE);
-    return isSqlite(sqlite) ? { ok: true, sqlite } : { ok: false, reason: `the package ${PACKAGE} is another version; ${install()}` };
+    return isSqlite(sqlite)
+      ? { ok: true, sqlite }
+      : { ok: false, reason: `the package ${PACKAGE} is another version; ${install()}` };
   } catch (error) {
     return { ok: false, reason: whyMissing(error, require) };
   }
@@ -37,8 +39,10 @@ function whyMissing(error: unknown, require: NodeJS.Require): string {
   if (isAbsent) return `the package ${PACKAGE} is not installed; ${install()}`;
   const [reason = ''] = reasonOf(error).split('\n', 1);
   const folder = shown(dirname(require.resolve(`${PACKAGE}/package.json`)));
-  return `the package ${PACKAGE} has no binary for this machine (${reason}); to compile one, which needs Python and a C++ compiler: `
-    + `npx node-gyp rebuild --directory ${folder}`;
+  return (
+    `the package ${PACKAGE} has no binary for this machine (${reason}); to compile one, which needs Python and a C++ compiler: ` +
+    `npx node-gyp rebuild --directory ${folder}`
+  );
 }
 
 function install(): string {

@@ -16,7 +16,16 @@ import { CampaignWriter } from './campaign-writer.ts';
 import { Database, type Statement } from './database.ts';
 import { type RoundOf, Series } from './series.ts';
 import type { StoredSettings } from './settings.ts';
-import { type CampaignRow, readCampaign, readCorpus, readRow, readRows, type Reading, type StoredCampaign, type StoredShrunk } from './stored-campaign.ts';
+import {
+  type CampaignRow,
+  readCampaign,
+  readCorpus,
+  readRow,
+  readRows,
+  type Reading,
+  type StoredCampaign,
+  type StoredShrunk,
+} from './stored-campaign.ts';
 
 /** A campaign without an update for this time is not running. A running campaign is updated every second. */
 const SILENT_MS = 3000;
@@ -105,7 +114,9 @@ export class Store {
   /** Returns the first completed seeds with the digests of their runs. */
   firstOutcomes(id: number): readonly { readonly seed: number; readonly digest: string }[] {
     const sql = 'SELECT seed, digest FROM outcomes WHERE campaign = ? AND digest IS NOT NULL ORDER BY seed LIMIT ?';
-    return z.array(z.object({ seed: z.int(), digest: z.string() })).parse(this.database.read(() => this.database.prepare(sql).all(id, FIRST_OUTCOMES)));
+    return z
+      .array(z.object({ seed: z.int(), digest: z.string() }))
+      .parse(this.database.read(() => this.database.prepare(sql).all(id, FIRST_OUTCOMES)));
   }
 
   series(name: string): Series {
@@ -119,8 +130,12 @@ export class Store {
   thin(id: number): void {
     const { database } = this;
     database.write(() => {
-      database.prepare(`DELETE FROM outcomes WHERE campaign = ? AND verdict = 'passed'
-        AND seed >= (SELECT first_seed + ${FIRST_OUTCOMES} FROM campaigns WHERE id = campaign)`).run(id);
+      database
+        .prepare(
+          `DELETE FROM outcomes WHERE campaign = ? AND verdict = 'passed'
+        AND seed >= (SELECT first_seed + ${FIRST_OUTCOMES} FROM campaigns WHERE id = campaign)`,
+        )
+        .run(id);
       database.prepare('DELETE FROM situations WHERE campaign = ?').run(id);
       database.prepare('DELETE FROM corpus WHERE campaign = ?').run(id);
     });
@@ -129,12 +144,31 @@ export class Store {
   /** Creates a campaign. `round` is given if it is part of an endless campaign. */
   begin(settings: StoredSettings, round?: RoundOf): CampaignWriter {
     const { database } = this;
-    const { from, setup: { system, profile, mutant } } = settings;
+    const {
+      from,
+      setup: { system, profile, mutant },
+    } = settings;
     const now = new Date().toISOString();
-    const { lastInsertRowid } = database.write(() => database.prepare(
-      `INSERT INTO campaigns (started, updated, status, owner, program_version, system, profile, mutant, settings, first_seed, series, generation)
+    const { lastInsertRowid } = database.write(() =>
+      database
+        .prepare(
+          `INSERT INTO campaigns (started, updated, status, owner, program_version, system, profile, mutant, settings, first_seed, series, generation)
       VALUES (?, ?, 'running', ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
-    ).run(now, now, thisProcess(), programVersion, system, profile, mutant, JSON.stringify(settings), from, round?.series ?? null, round?.generation ?? null));
+        )
+        .run(
+          now,
+          now,
+          thisProcess(),
+          programVersion,
+          system,
+          profile,
+          mutant,
+          JSON.stringify(settings),
+          from,
+          round?.series ?? null,
+          round?.generation ?? null,
+        ),
+    );
     return new CampaignWriter(database, Number(lastInsertRowid), 0, new CampaignFold(from).state(), []);
   }
 
@@ -185,14 +219,22 @@ export class Store {
   takeOver({ row, fold }: StoredCampaign, corpus: readonly KeptPlan[]): CampaignWriter {
     const { database } = this;
     const { id, writer, updated } = row;
-    const { changes } = database.write(() => database.prepare(`UPDATE campaigns SET writer = writer + 1, owner = ?, status = 'running', error = NULL
-      WHERE id = ? AND writer = ? AND updated = ?`).run(thisProcess(), id, writer, updated));
+    const { changes } = database.write(() =>
+      database
+        .prepare(
+          `UPDATE campaigns SET writer = writer + 1, owner = ?, status = 'running', error = NULL
+      WHERE id = ? AND writer = ? AND updated = ?`,
+        )
+        .run(thisProcess(), id, writer, updated),
+    );
     if (changes === 0) throw this.isRunning(id);
     return new CampaignWriter(database, id, writer + 1, fold.state(), corpus);
   }
 
   private isRunning(id: number): CliError {
-    return usageError(`another process is running campaign ${id} of ${printable(shown(this.file))}; wait until it has finished, or stop it`);
+    return usageError(
+      `another process is running campaign ${id} of ${printable(shown(this.file))}; wait until it has finished, or stop it`,
+    );
   }
 
   /** Returns the saved plans of a guided campaign. */

@@ -45,13 +45,37 @@ const text = z.string();
 const truth = z.int().transform((value) => value !== 0);
 
 const rowSchema = z.object({
-  id: whole, started: text, updated: text, status: z.enum(['running', 'interrupted', 'failed', 'ended']), writer: whole, owner: text, program_version: text,
-  system: text, profile: text, mutant: text.nullable(), settings: jsonText(settingsSchema),
-  series: text.nullable(), generation: whole.nullable(), seeds_over: truth, stopped: truth,
-  first_seed: whole, seeds: whole, passed: whole, failed: whole, known_failures: whole, unknown: whole, broken: whole, ungrouped: whole,
-  events: whole, virtual_us: whole, digest: text, figures: jsonText(z.unknown()),
+  id: whole,
+  started: text,
+  updated: text,
+  status: z.enum(['running', 'interrupted', 'failed', 'ended']),
+  writer: whole,
+  owner: text,
+  program_version: text,
+  system: text,
+  profile: text,
+  mutant: text.nullable(),
+  settings: jsonText(settingsSchema),
+  series: text.nullable(),
+  generation: whole.nullable(),
+  seeds_over: truth,
+  stopped: truth,
+  first_seed: whole,
+  seeds: whole,
+  passed: whole,
+  failed: whole,
+  known_failures: whole,
+  unknown: whole,
+  broken: whole,
+  ungrouped: whole,
+  events: whole,
+  virtual_us: whole,
+  digest: text,
+  figures: jsonText(z.unknown()),
   coverage: jsonText(coverageSchema).nullable(),
-  wall_seconds: z.number(), wall_seconds_shrinking: z.number(), error: text.nullable(),
+  wall_seconds: z.number(),
+  wall_seconds_shrinking: z.number(),
+  error: text.nullable(),
 });
 
 /** A row of the table `campaigns`. */
@@ -59,7 +83,14 @@ export type CampaignRow = Readonly<z.infer<typeof rowSchema>>;
 
 const shrunkSchema = z.strictObject({
   /** The file name in the folder of the store. */
-  file: text, faults: whole, operations: whole, nodes: whole, decisions: whole, events: whole, writtenOut: z.boolean(), complete: z.boolean(),
+  file: text,
+  faults: whole,
+  operations: whole,
+  nodes: whole,
+  decisions: whole,
+  events: whole,
+  writtenOut: z.boolean(),
+  complete: z.boolean(),
   /** Whether the case can be written as a scenario. */
   playable: z.boolean(),
 });
@@ -68,8 +99,14 @@ const shrunkSchema = z.strictObject({
 export type StoredShrunk = Readonly<z.infer<typeof shrunkSchema>>;
 
 const signatureSchema = z.object({
-  signature: text, checker: text, class: text, count: whole, first_seed: whole, seen_by_clients: truth,
-  shrunk: jsonText(shrunkSchema).nullable(), reported: truth,
+  signature: text,
+  checker: text,
+  class: text,
+  count: whole,
+  first_seed: whole,
+  seen_by_clients: truth,
+  shrunk: jsonText(shrunkSchema).nullable(),
+  reported: truth,
 });
 const goalSchema = z.object({ goal: text, count: whole });
 const findingSchema = z.object({ finding: jsonText(z.unknown()) });
@@ -77,13 +114,18 @@ const undecidedSchema = z.object({ seed: whole, reason: text, broken: truth });
 const situationsSchema = z.object({ runs: z.instanceof(Uint8Array) });
 const countSchema = z.object({ plans: whole });
 const planSchema = z.object({
-  run: whole, plan: jsonText(z.unknown()), situations: jsonText(z.array(z.int())), picked: whole,
+  run: whole,
+  plan: jsonText(z.unknown()),
+  situations: jsonText(z.array(z.int())),
+  picked: whole,
 });
 
 /** Returns all campaigns in the order in which they were started. */
 export function readRows(database: Database): readonly CampaignRow[] {
   const reader = new Reader(database, 'the list of campaigns');
-  return database.read(() => database.prepare('SELECT * FROM campaigns ORDER BY id').all()).map((row) => reader.parse(rowSchema, row));
+  return database
+    .read(() => database.prepare('SELECT * FROM campaigns ORDER BY id').all())
+    .map((row) => reader.parse(rowSchema, row));
 }
 
 export function readRow(database: Database, id: number): CampaignRow {
@@ -96,15 +138,29 @@ export function readCampaign(database: Database, id: number, { before, toTell = 
   const reader = new Reader(database, `campaign ${id}`);
   return database.read(() => {
     const row = readRow(database, id);
-    const { settings: { knownSignatures, stopAt }, first_seed: firstSeed } = row;
+    const {
+      settings: { knownSignatures, stopAt },
+      first_seed: firstSeed,
+    } = row;
     const fold = before ?? new CampaignFold(firstSeed, new Set(Object.keys(knownSignatures)), stopAt);
     const signatures = reader.all(signatureSchema, 'signatures', id, 'first_seed');
     fold.append(readState(reader, row, signatures));
     if (!toTell || row.coverage === null) readSituations(database, id, fold, reader);
-    const shrunk = signatures.flatMap(({ signature, shrunk: small }) => (small === null ? [] : [[signature, small] as const]));
+    const shrunk = signatures.flatMap(({ signature, shrunk: small }) =>
+      small === null ? [] : [[signature, small] as const],
+    );
     const reported = new Set(signatures.flatMap((each) => (each.reported ? [each.signature] : [])));
-    const { plans } = countSchema.parse(database.prepare('SELECT count(*) AS plans FROM corpus WHERE campaign = ?').get(id));
-    return { row, fold, shrunk: new Map(shrunk), reported, coverage: row.coverage, corpusSize: Math.min(plans, MOST_PLANS) };
+    const { plans } = countSchema.parse(
+      database.prepare('SELECT count(*) AS plans FROM corpus WHERE campaign = ?').get(id),
+    );
+    return {
+      row,
+      fold,
+      shrunk: new Map(shrunk),
+      reported,
+      coverage: row.coverage,
+      corpusSize: Math.min(plans, MOST_PLANS),
+    };
   });
 }
 
@@ -112,27 +168,61 @@ export function readCampaign(database: Database, id: number, { before, toTell = 
 function readSituations(database: Database, id: number, { coverage }: CampaignFold, reader: Reader): void {
   const rows = database.prepare('SELECT runs FROM situations WHERE campaign = ? ORDER BY seed');
   for (const row of rows.iterate(id)) {
-    if (!unpackSituations(reader.parse(situationsSchema, row).runs, (states) => { coverage.add(states); })) throw reader.unreadable([]);
+    if (
+      !unpackSituations(reader.parse(situationsSchema, row).runs, (states) => {
+        coverage.add(states);
+      })
+    )
+      throw reader.unreadable([]);
   }
 }
 
 /** Returns the saved plans that a guided campaign continues with. */
-export function readCorpus(database: Database, { id, settings: { stopAt } }: CampaignRow, systems: readonly System[]): readonly KeptPlan[] {
+export function readCorpus(
+  database: Database,
+  { id, settings: { stopAt } }: CampaignRow,
+  systems: readonly System[],
+): readonly KeptPlan[] {
   const reader = new Reader(database, `campaign ${id}`);
-  return database.read(() => reader.all(planSchema, 'corpus', id, 'run')).map(({ run, plan, situations, picked }) => {
-    const parsed = parseCase({ ...UNDECIDED, plan, stopAt }, systems);
-    if (!parsed.ok) throw reader.unreadable(parsed.problems);
-    return { run, plan: parsed.testCase.plan, states: situations, picked };
-  });
+  return database
+    .read(() => reader.all(planSchema, 'corpus', id, 'run'))
+    .map(({ run, plan, situations, picked }) => {
+      const parsed = parseCase({ ...UNDECIDED, plan, stopAt }, systems);
+      if (!parsed.ok) throw reader.unreadable(parsed.problems);
+      return { run, plan: parsed.testCase.plan, states: situations, picked };
+    });
 }
 
-function readState(reader: Reader, row: CampaignRow, signatures: readonly z.infer<typeof signatureSchema>[]): FoldState {
+function readState(
+  reader: Reader,
+  row: CampaignRow,
+  signatures: readonly z.infer<typeof signatureSchema>[],
+): FoldState {
   const { id, known_failures: knownFailures, virtual_us: virtualUs, first_seed: firstSeed, figures, digest } = row;
   const { seeds, passed, failed, unknown, broken, ungrouped, events } = row;
   const state = parseFoldState({
-    firstSeed, seeds, passed, failed, knownFailures, unknown, broken, ungrouped, events, virtualUs, digest, figures,
-    groups: signatures.map(({ signature, checker, class: checkerClass, count, first_seed: first, seen_by_clients: isSeen }) =>
-      ({ signature, checker, class: checkerClass, count, firstSeed: first, isSeen })),
+    firstSeed,
+    seeds,
+    passed,
+    failed,
+    knownFailures,
+    unknown,
+    broken,
+    ungrouped,
+    events,
+    virtualUs,
+    digest,
+    figures,
+    groups: signatures.map(
+      ({ signature, checker, class: checkerClass, count, first_seed: first, seen_by_clients: isSeen }) => ({
+        signature,
+        checker,
+        class: checkerClass,
+        count,
+        firstSeed: first,
+        isSeen,
+      }),
+    ),
     goals: reader.all(goalSchema, 'goals', id, 'goal').map(({ goal, count }) => [goal, count]),
     findings: reader.all(findingSchema, 'findings', id, 'seed').map(({ finding }) => finding),
     undecided: reader.all(undecidedSchema, 'undecided', id, 'seed'),
@@ -144,7 +234,9 @@ function readState(reader: Reader, row: CampaignRow, signatures: readonly z.infe
 function noCampaign(database: Database, id: number): CliError {
   const ids = readRows(database).map((row) => row.id);
   const known = ids.length === 0 ? 'it contains no campaigns yet' : `the last one is ${ids.at(-1) ?? ''}`;
-  return usageError(`there is no campaign ${id} in ${printable(shown(database.file))}; ${known}\nTo list them: ${commandLine('list', ...flag('--out', shown(database.folder)))}`);
+  return usageError(
+    `there is no campaign ${id} in ${printable(shown(database.file))}; ${known}\nTo list them: ${commandLine('list', ...flag('--out', shown(database.folder)))}`,
+  );
 }
 
 /** Reads and validates rows. Its errors name the campaign that cannot be read. */
@@ -170,6 +262,8 @@ class Reader {
 
   unreadable([problem]: readonly Problem[]): CliError {
     const why = problem === undefined ? 'its data is damaged' : printable(problemText(problem));
-    return failure(`${printable(shown(this.database.file))}: ${this.what} cannot be read: ${why}; another program has changed it`);
+    return failure(
+      `${printable(shown(this.database.file))}: ${this.what} cannot be read: ${why}; another program has changed it`,
+    );
   }
 }

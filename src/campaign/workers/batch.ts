@@ -61,19 +61,24 @@ export type SeedPool = Pool<BatchTask, SeedResult>;
 export const SEEDS: TaskKind<BatchTask, SeedResult> = {
   name: 'workOnSeeds',
   size: ({ count }) => count,
-  part: ({ plans, ...task }, from, end) =>
-    ({
-      ...task, from: task.from + from, count: end - from,
-      ...(plans === undefined ? {} : { plans: plans.slice(from, end) }),
-    }),
+  part: ({ plans, ...task }, from, end) => ({
+    ...task,
+    from: task.from + from,
+    count: end - from,
+    ...(plans === undefined ? {} : { plans: plans.slice(from, end) }),
+  }),
   broken: ({ from }, item, reason) => ({ type: 'broken', seed: from + item, reason }),
-  ends: ({ until, spec }, result) => (until !== undefined && meets(result, until, spec.known)) || isEndless(result, spec.known),
+  ends: ({ until, spec }, result) =>
+    (until !== undefined && meets(result, until, spec.known)) || isEndless(result, spec.known),
   words: ({ from, count }) => `seeds ${from} to ${from + count - 1}`,
 };
 
 /** Whether the code of the system did not return in this run. Such runs take so long that the search ends, unless the bug is known. */
 export function isEndless(result: SeedResult, known = NONE): boolean {
-  return result.type === 'ran' && result.outcome.violations.some(({ signature }) => signature.includes(EndlessLoop.name) && !known.has(signature));
+  return (
+    result.type === 'ran' &&
+    result.outcome.violations.some(({ signature }) => signature.includes(EndlessLoop.name) && !known.has(signature))
+  );
 }
 
 /** `record` replaces the usual run for systems whose runs can't be repeated. */
@@ -81,7 +86,10 @@ export function runBatch(task: BatchTask, system: System, record?: RecordSeed): 
   return runItems(SEEDS, task, (item) => runSeed(task, task.from + item, system, record));
 }
 
-export type RecordSeed = (testCase: Case, system: System) => Pick<SeedResult & { readonly type: 'ran' }, 'outcome' | 'recording'>;
+export type RecordSeed = (
+  testCase: Case,
+  system: System,
+) => Pick<SeedResult & { readonly type: 'ran' }, 'outcome' | 'recording'>;
 
 /**
  * Runs one seed. If the system throws during the run, the outcome contains a violation. Any other error is a

@@ -62,7 +62,10 @@ export interface Search {
  * Returns 'stopped' if `stop` returned true or the pool was told to hurry before the result was certain.
  */
 export async function firstShown(
-  pool: WorkerPool<CasesTask, CaseTrial>, proposal: Proposal, { source, aim, size }: Search, stop: () => boolean,
+  pool: WorkerPool<CasesTask, CaseTrial>,
+  proposal: Proposal,
+  { source, aim, size }: Search,
+  stop: () => boolean,
 ): Promise<Shown | null | 'stopped'> {
   const seen: Shown[] = [];
   let next = 0;
@@ -89,7 +92,11 @@ export async function firstShown(
 }
 
 /** Creates the proposed cases with these numbers. Some numbers have no case. */
-function casesOf({ make }: Proposal, from: number, end: number): readonly { readonly index: number; readonly testCase: Case }[] {
+function casesOf(
+  { make }: Proposal,
+  from: number,
+  end: number,
+): readonly { readonly index: number; readonly testCase: Case }[] {
   return Array.from({ length: end - from }, (_, i) => from + i).flatMap((index) => {
     const testCase = make(index);
     return testCase === null ? [] : [{ index, testCase }];

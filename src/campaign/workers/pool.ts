@@ -49,7 +49,12 @@ export class WorkerPool<Task, Result> implements Pool<Task, Result> {
   private readonly warnings = new Set<string>();
 
   /** `warn` is called when a thread has failed. Without `own`, all tasks run in threads. */
-  constructor(kind: TaskKind<Task, Result>, jobs: number, warn: (message: string) => void, own: OwnThread<Task, Result> | null = null) {
+  constructor(
+    kind: TaskKind<Task, Result>,
+    jobs: number,
+    warn: (message: string) => void,
+    own: OwnThread<Task, Result> | null = null,
+  ) {
     this.kind = kind;
     this.jobs = jobs;
     this.warn = warn;
@@ -70,7 +75,9 @@ export class WorkerPool<Task, Result> implements Pool<Task, Result> {
 
   /** Stops all tasks that take longer than two more seconds. Stopped tasks have no results. */
   hurry(): void {
-    this.hurryTimer = setTimeout(() => { this.abandoned.abort(); }, HURRY_MS);
+    this.hurryTimer = setTimeout(() => {
+      this.abandoned.abort();
+    }, HURRY_MS);
   }
 
   /** Stops all running tasks, and releases the threads. */
@@ -123,7 +130,9 @@ export class WorkerPool<Task, Result> implements Pool<Task, Result> {
       return await within(await this.threads, this.kind, task, TASK_LIMIT_MS, this.abandoned.signal);
     } catch (error) {
       if (this.closed || this.abandoned.signal.aborted) return { results: [], wallMs: 0 };
-      this.warnOnce(`a worker thread failed on ${this.kind.words(task)} (${reasonOf(error)}); they are run again one by one`);
+      this.warnOnce(
+        `a worker thread failed on ${this.kind.words(task)} (${reasonOf(error)}); they are run again one by one`,
+      );
       return await isolate(this.kind, task, this.abandoned.signal);
     } finally {
       this.underWay--;
@@ -138,8 +147,11 @@ export class WorkerPool<Task, Result> implements Pool<Task, Result> {
 }
 
 /** Runs the items of a task one after the other, until `run` returns null. */
-async function oneByOne<Task, Result>(kind: TaskKind<Task, Result>, task: Task,
-  run: (item: number) => Promise<Result | null>): Promise<TaskResult<Result>> {
+async function oneByOne<Task, Result>(
+  kind: TaskKind<Task, Result>,
+  task: Task,
+  run: (item: number) => Promise<Result | null>,
+): Promise<TaskResult<Result>> {
   const startMs = performance.now();
   const results: Result[] = [];
   for (let item = 0; item < kind.size(task); item++) {
@@ -152,8 +164,11 @@ async function oneByOne<Task, Result>(kind: TaskKind<Task, Result>, task: Task,
 }
 
 /** Runs the items of a task one by one in a separate thread. */
-async function isolate<Task, Result>(kind: TaskKind<Task, Result>, task: Task,
-  abandoned: AbortSignal): Promise<TaskResult<Result>> {
+async function isolate<Task, Result>(
+  kind: TaskKind<Task, Result>,
+  task: Task,
+  abandoned: AbortSignal,
+): Promise<TaskResult<Result>> {
   const alone = await takeThreads<Task, TaskResult<Result>>(1);
   try {
     return await oneByOne(kind, task, async (item) => {
@@ -165,12 +180,19 @@ async function isolate<Task, Result>(kind: TaskKind<Task, Result>, task: Task,
   }
 }
 
-async function runAlone<Task, Result>(alone: Workers<Task, TaskResult<Result>>, kind: TaskKind<Task, Result>, task: Task,
-  item: number, abandoned: AbortSignal): Promise<Result> {
+async function runAlone<Task, Result>(
+  alone: Workers<Task, TaskResult<Result>>,
+  kind: TaskKind<Task, Result>,
+  task: Task,
+  item: number,
+  abandoned: AbortSignal,
+): Promise<Result> {
   const broken = (reason: string): Result => kind.broken(task, item, `a worker thread failed on it twice: ${reason}`);
   try {
     const part = kind.part(task, item, item + 1);
-    const { results: [result] } = await within(alone, kind, part, ITEM_LIMIT_MS, abandoned);
+    const {
+      results: [result],
+    } = await within(alone, kind, part, ITEM_LIMIT_MS, abandoned);
     return result ?? broken('it gave no result');
   } catch (error) {
     return broken(reasonOf(error));
@@ -178,17 +200,26 @@ async function runAlone<Task, Result>(alone: Workers<Task, TaskResult<Result>>, 
 }
 
 /** Runs a task with a time limit. Aborting a task ends its thread, and piscina starts a new one. */
-async function within<Task, Result>(threads: Workers<Task, TaskResult<Result>>, { name }: TaskKind<Task, Result>, task: Task,
-  limitMs: number, abandoned: AbortSignal): Promise<TaskResult<Result>> {
+async function within<Task, Result>(
+  threads: Workers<Task, TaskResult<Result>>,
+  { name }: TaskKind<Task, Result>,
+  task: Task,
+  limitMs: number,
+  abandoned: AbortSignal,
+): Promise<TaskResult<Result>> {
   const abort = new AbortController();
-  const giveUp = (): void => { abort.abort(); };
+  const giveUp = (): void => {
+    abort.abort();
+  };
   const timer = setTimeout(giveUp, limitMs);
   abandoned.addEventListener('abort', giveUp);
   if (abandoned.aborted) giveUp();
   try {
     return await threads.run(task, { name, signal: abort.signal });
   } catch (error) {
-    throw abort.signal.aborted && !abandoned.aborted ? new Error(`it did not end within ${limitMs / 1000} seconds`) : error;
+    throw abort.signal.aborted && !abandoned.aborted
+      ? new Error(`it did not end within ${limitMs / 1000} seconds`)
+      : error;
   } finally {
     clearTimeout(timer);
     abandoned.removeEventListener('abort', giveUp);

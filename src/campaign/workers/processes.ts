@@ -15,8 +15,7 @@ export interface ProcessTask {
 }
 
 export type ProcessResult<Result = unknown> =
-  | { readonly type: 'done'; readonly result: Result }
-  | { readonly type: 'failed'; readonly reason: string };
+  { readonly type: 'done'; readonly result: Result } | { readonly type: 'failed'; readonly reason: string };
 
 export class Processes<Task, Result> implements Workers<Task, Result> {
   readonly count: number;
@@ -24,7 +23,10 @@ export class Processes<Task, Result> implements Workers<Task, Result> {
   private readonly all = new Set<ChildProcess>();
   private isDestroyed = false;
   /** Tasks that wait for a process. */
-  private readonly waiting: { readonly resolve: (child: ChildProcess) => void; readonly reject: (reason: Error) => void }[] = [];
+  private readonly waiting: {
+    readonly resolve: (child: ChildProcess) => void;
+    readonly reject: (reason: Error) => void;
+  }[] = [];
 
   constructor(count: number) {
     this.count = count;
@@ -32,7 +34,11 @@ export class Processes<Task, Result> implements Workers<Task, Result> {
   }
 
   async run(task: Task, { name, signal }: { readonly name: string; readonly signal: AbortSignal }): Promise<Result> {
-    const child = this.idle.pop() ?? await new Promise<ChildProcess>((resolve, reject) => { this.waiting.push({ resolve, reject }); });
+    const child =
+      this.idle.pop() ??
+      (await new Promise<ChildProcess>((resolve, reject) => {
+        this.waiting.push({ resolve, reject });
+      }));
     return new Promise<Result>((resolve, reject) => {
       const settle = (act: () => void): void => {
         child.off('message', answered).off('exit', died);
@@ -41,12 +47,23 @@ export class Processes<Task, Result> implements Workers<Task, Result> {
       };
       const answered = (answer: ProcessResult<Result>): void => {
         this.free(child);
-        settle(() => { if (answer.type === 'done') resolve(answer.result); else reject(new Error(answer.reason)); });
+        settle(() => {
+          if (answer.type === 'done') resolve(answer.result);
+          else reject(new Error(answer.reason));
+        });
       };
       const died = (code: number | null, ended: string | null): void => {
-        settle(() => { reject(new Error(ended === null ? `its process ended with exit code ${code ?? 0}` : `its process was ended by ${ended}`)); });
+        settle(() => {
+          reject(
+            new Error(
+              ended === null ? `its process ended with exit code ${code ?? 0}` : `its process was ended by ${ended}`,
+            ),
+          );
+        });
       };
-      const abort = (): void => { child.kill('SIGKILL'); };
+      const abort = (): void => {
+        child.kill('SIGKILL');
+      };
       child.on('message', answered).on('exit', died);
       signal.addEventListener('abort', abort);
       if (signal.aborted) abort();
@@ -63,7 +80,9 @@ export class Processes<Task, Result> implements Workers<Task, Result> {
 
   private start(): void {
     const child = fork(WORKER, {
-      serialization: 'advanced', env: { ...process.env, WHITEWATER_LIBRARY: '1' }, execArgv: [],
+      serialization: 'advanced',
+      env: { ...process.env, WHITEWATER_LIBRARY: '1' },
+      execArgv: [],
       // What a library prints would disturb the results of this process.
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
     });

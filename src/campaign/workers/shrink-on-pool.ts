@@ -32,7 +32,9 @@ export function shrinkingOf(found: ViolatingRun, system: System, source: SystemS
     while (shrinker.proposal !== null && !isOver()) {
       const shown = await firstShown(pool, shrinker.proposal, search, stop);
       if (shown === 'stopped') return;
-      trapped(() => { shrinker.answer(shown); });
+      trapped(() => {
+        shrinker.answer(shown);
+      });
     }
   };
   const progress = (): ProgressState => {

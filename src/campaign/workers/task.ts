@@ -44,8 +44,11 @@ export interface TaskResult<Result> {
 }
 
 /** Runs the items of a task in this thread, until one of them ends it. */
-export function runItems<Task, Result>(kind: TaskKind<Task, Result>, task: Task,
-  run: (item: number) => Result): TaskResult<Result> {
+export function runItems<Task, Result>(
+  kind: TaskKind<Task, Result>,
+  task: Task,
+  run: (item: number) => Result,
+): TaskResult<Result> {
   const startMs = performance.now();
   const results: Result[] = [];
   trapped(() => {

@@ -24,7 +24,11 @@ export async function takeThreads<Task, Result>(count: number): Promise<Piscina<
   }
   const { Piscina: Threads } = await import('piscina');
   const threads = new Threads<Task, Result>({
-    filename: WORKER, minThreads: count, maxThreads: count, recordTiming: false, resourceLimits: { maxYoungGenerationSizeMb: YOUNG_MB },
+    filename: WORKER,
+    minThreads: count,
+    maxThreads: count,
+    recordTiming: false,
+    resourceLimits: { maxYoungGenerationSizeMb: YOUNG_MB },
   });
   // A thread that is being stopped can still send a result, which piscina reports as an error of the pool.
   // Errors of tasks reject `run`, and do not come here.

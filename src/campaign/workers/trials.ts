@@ -12,8 +12,7 @@ export interface TrialsTask {
 }
 
 export type TrialEnd =
-  | { readonly type: 'ran'; readonly sample: Sample }
-  | { readonly type: 'broken'; readonly reason: string };
+  { readonly type: 'ran'; readonly sample: Sample } | { readonly type: 'broken'; readonly reason: string };
 
 export const TRIALS: TaskKind<TrialsTask, TrialEnd> = {
   name: 'workOnTrials',

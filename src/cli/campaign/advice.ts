@@ -30,7 +30,13 @@ export function runAgain(request: CampaignRequest, number: number): string {
  * Suggests the next commands. `id` is the number of the stored campaign, or null if it is not stored.
  * `shrunk` contains the shrunk cases by signature.
  */
-export function nextCommands(request: CampaignRequest, id: number | null, summary: CampaignSummary, system: System, shrunk: ShrunkBySignature): Advice {
+export function nextCommands(
+  request: CampaignRequest,
+  id: number | null,
+  summary: CampaignSummary,
+  system: System,
+  shrunk: ShrunkBySignature,
+): Advice {
   const found = afterFindings(request, id, summary, shrunk);
   if (found.length > 0) return found;
   return summary.seeds === 0 ? [againForLonger(request)] : afterPassing(request, summary, system);
@@ -39,10 +45,15 @@ export function nextCommands(request: CampaignRequest, id: number | null, summar
 type ShrunkBySignature = ReadonlyMap<string, { readonly playable: boolean }>;
 
 /** Suggests how to resume the campaign and examine its violations. Empty if it is complete and passed. */
-export function afterFindings(request: CampaignRequest, id: number | null, summary: CampaignSummary, shrunk: ShrunkBySignature): Advice {
+export function afterFindings(
+  request: CampaignRequest,
+  id: number | null,
+  summary: CampaignSummary,
+  shrunk: ShrunkBySignature,
+): Advice {
   const isCut = id !== null && (summary.interrupted || summary.error !== undefined);
   const goOn = commandLine('campaign', '--resume', id ?? '', ...outWords(request));
-  return [...isCut ? [[goOn, 'Resume the campaign'] as const] : [], ...ofFindings(request, summary, shrunk)];
+  return [...(isCut ? [[goOn, 'Resume the campaign'] as const] : []), ...ofFindings(request, summary, shrunk)];
 }
 
 function ofFindings(request: CampaignRequest, summary: CampaignSummary, shrunk: ShrunkBySignature): Advice {
@@ -60,17 +71,27 @@ function ofFindings(request: CampaignRequest, summary: CampaignSummary, shrunk: 
  * run may contain others.
  */
 function ofShrunk(
-  { system }: CampaignRequest, { signatures, violations }: CampaignSummary, sought: string, isPlayable: boolean,
+  { system }: CampaignRequest,
+  { signatures, violations }: CampaignSummary,
+  sought: string,
+  isPlayable: boolean,
 ): Advice {
   const shrunk = signatures.find(({ signature }) => signature === sought)?.shrunk;
   const first = violations.find(({ signature, sameAs }) => signature === sought && sameAs === null);
   if (shrunk === undefined || shrunk === null || first === undefined || first.case === null) return [];
   const same = ['--checker', first.checker, ...flag('--system', system)];
   const script = isPlayable ? ['--scenario', first.case.replace(/\.json$/, '.ts')] : [];
-  const more = [...(shrunk.complete ? [] : ['continue shrinking']), ...(isPlayable ? ['write the shrunk case as a scenario'] : [])];
+  const more = [
+    ...(shrunk.complete ? [] : ['continue shrinking']),
+    ...(isPlayable ? ['write the shrunk case as a scenario'] : []),
+  ];
   return [
     [commandLine('explain', shrunk.file, ...same), 'See what led to the violation, step by step'],
-    ...(more.length === 0 ? [] : [[commandLine('shrink', first.case, ...same, ...script, '--force'), capitalised(more.join(', and '))] as const]),
+    ...(more.length === 0
+      ? []
+      : [
+          [commandLine('shrink', first.case, ...same, ...script, '--force'), capitalised(more.join(', and '))] as const,
+        ]),
   ];
 }
 
@@ -81,7 +102,8 @@ function capitalised(words: string): string {
 function afterViolation(request: CampaignRequest, found: FoundViolation, isExplained: boolean): Advice {
   if (found.page !== undefined) return [];
   if (request.guided && found.case === null) return [[found.replay, 'Find the violation again, and save it elsewhere']];
-  const unbroken = found.case === null ? replaySeed({ ...request, mutant: undefined }, found.seed) : `${found.replay} --break none`;
+  const unbroken =
+    found.case === null ? replaySeed({ ...request, mutant: undefined }, found.seed) : `${found.replay} --break none`;
   return [
     ...(isExplained ? [] : [[`${found.replay} --trace`, 'See every event that led to the violation'] as const]),
     [`${found.replay} --verify`, 'Check that the run is deterministic'],
@@ -90,8 +112,12 @@ function afterViolation(request: CampaignRequest, found: FoundViolation, isExpla
 }
 
 /** A guided campaign saves the first hundred runs without a verdict, unless writing a file failed. */
-function afterUndecided(request: CampaignRequest, { seed, case: file, replay }: CampaignSummary['undecided'][number]): Advice {
-  if (request.guided && typeof file !== 'string') return [[runAgain(request, seed), 'Repeat the run, and save it elsewhere']];
+function afterUndecided(
+  request: CampaignRequest,
+  { seed, case: file, replay }: CampaignSummary['undecided'][number],
+): Advice {
+  if (request.guided && typeof file !== 'string')
+    return [[runAgain(request, seed), 'Repeat the run, and save it elsewhere']];
   return [[`${replay ?? replaySeed(request, seed)} --trace`, 'See why the run has no verdict']];
 }
 
@@ -114,22 +140,49 @@ function afterPassing(request: CampaignRequest, summary: CampaignSummary, system
   const isCorrect = request.mutant === undefined;
   const own = request.mutant === undefined ? undefined : findVariant(system, request.mutant)?.profile;
   return [
-    ...(own === undefined || own === summary.profile ? [] : [[campaignLine({ ...request, profile: own }, '--stop-on-first'),
-      `Use the profile that shows this mutant best: ${own}`] as const]),
-    ...(mutant === undefined || !isCorrect ? [] : [[campaignLine({ ...request, mutant: mutant.id, known: undefined }, '--stop-on-first'),
-      `Test a Raft with a planted bug: ${mutant.explanation}`] as const]),
-    ...(request.guided || request.calledAs !== undefined ? [] : [[`${replaySeed(request, last)} --trace`, 'See one of these runs as a timeline'] as const]),
-    ...(system.mutants.length === 0 || !isCorrect || request.fixed !== undefined ? [] : [[commandLine('mutants', ...placeWords(request)),
-      'Break one rule at a time, and count the seeds until each mutant is found'] as const]),
-    [campaignLine(request, '--from', last + 1, '--time', '10m'),
-      request.guided ? 'Start another search, for longer' : 'Run more seeds, for longer'],
+    ...(own === undefined || own === summary.profile
+      ? []
+      : [
+          [
+            campaignLine({ ...request, profile: own }, '--stop-on-first'),
+            `Use the profile that shows this mutant best: ${own}`,
+          ] as const,
+        ]),
+    ...(mutant === undefined || !isCorrect
+      ? []
+      : [
+          [
+            campaignLine({ ...request, mutant: mutant.id, known: undefined }, '--stop-on-first'),
+            `Test a Raft with a planted bug: ${mutant.explanation}`,
+          ] as const,
+        ]),
+    ...(request.guided || request.calledAs !== undefined
+      ? []
+      : [[`${replaySeed(request, last)} --trace`, 'See one of these runs as a timeline'] as const]),
+    ...(system.mutants.length === 0 || !isCorrect || request.fixed !== undefined
+      ? []
+      : [
+          [
+            commandLine('mutants', ...placeWords(request)),
+            'Break one rule at a time, and count the seeds until each mutant is found',
+          ] as const,
+        ]),
+    [
+      campaignLine(request, '--from', last + 1, '--time', '10m'),
+      request.guided ? 'Start another search, for longer' : 'Run more seeds, for longer',
+    ],
   ];
 }
 
 function campaignLine(request: CampaignRequest, ...more: Words): string {
-  const called = request.calledAs ?? ['campaign', ...request.guided ? ['--guided'] : [], ...drawWords(request)];
-  return commandLine(...called, ...more, ...outWords(request),
-    ...flag('--known', request.known), ...flag('--shrink-attempts', request.shrinkAttempts));
+  const called = request.calledAs ?? ['campaign', ...(request.guided ? ['--guided'] : []), ...drawWords(request)];
+  return commandLine(
+    ...called,
+    ...more,
+    ...outWords(request),
+    ...flag('--known', request.known),
+    ...flag('--shrink-attempts', request.shrinkAttempts),
+  );
 }
 
 function outWords({ out }: CampaignRequest): Words {

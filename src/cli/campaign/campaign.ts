@@ -30,8 +30,10 @@ export async function campaign(request: CampaignRequest, output: Output): Promis
   const begun = request.continues ? lastLike(settings, store) : undefined;
   const changed = begun === undefined ? null : whatChanged(store, begun, request, subject);
   if (changed !== null) output.note(`campaign ${begun?.id ?? ''}: ${changed}; a new campaign starts`);
-  const prepared = begun === undefined || changed !== null ? { request, subject, settings, writer: store.begin(settings), begun: null }
-    : await goOn(store, begun, request, output);
+  const prepared =
+    begun === undefined || changed !== null
+      ? { request, subject, settings, writer: store.begin(settings), begun: null }
+      : await goOn(store, begun, request, output);
   return conductAndTell(prepared, store, output);
 }
 
@@ -43,28 +45,37 @@ function lastLike(settings: StoredSettings, store: Store): CampaignRow | undefin
 /** Continues a stored campaign, given by its number or as the latest one. */
 export async function resume(given: number | 'last', place: Place, output: Output): Promise<ExitCode> {
   const store = new Store(place.out, 'write');
-  return conductAndTell(await goOn(store, store.row(given === 'last' ? store.last() : given), place, output), store, output);
+  return conductAndTell(
+    await goOn(store, store.row(given === 'last' ? store.last() : given), place, output),
+    store,
+    output,
+  );
 }
 
 /** Prepares the continuation of a stored campaign. Throws if it cannot be continued. */
 export async function goOn(store: Store, row: CampaignRow, place: Place, output: Output): Promise<PreparedInStore> {
   const { id, settings } = row;
-  if (settings.merged) throw usageError(`--resume ${id}: merge created this campaign from others, so there is nothing to continue`);
+  if (settings.merged)
+    throw usageError(`--resume ${id}: merge created this campaign from others, so there is nothing to continue`);
   const request = requestOf(settings, place);
-  const subject = { ...await subjectOf(request), known: new Map(Object.entries(settings.knownSignatures)) };
+  const subject = { ...(await subjectOf(request)), known: new Map(Object.entries(settings.knownSignatures)) };
   // The campaign may overwrite its own pages.
   checkFolder({ ...request, force: true }, knownSystems(subject.system), output.reporterFiles());
   await store.refuseRunning(id);
   const changed = whatChanged(store, row, request, subject);
   if (changed !== null) {
-    throw usageError(`--resume ${id}: ${changed}; start a new campaign with the same options: ${commandLine('campaign', '--out', shown(request.out))} ...`);
+    throw usageError(
+      `--resume ${id}: ${changed}; start a new campaign with the same options: ${commandLine('campaign', '--out', shown(request.out))} ...`,
+    );
   }
   const begun = { campaign: store.read(id), corpus: store.corpus(row, knownSystems(subject.system)) };
   return { request, subject, settings, writer: store.takeOver(begun.campaign, begun.corpus), begun };
 }
 
 async function conductAndTell(prepared: Prepared, store: Store | null, output: Output): Promise<ExitCode> {
-  const { code } = await conduct(prepared, output, ({ summary, next }) => { tellResult(summary, next, output); });
+  const { code } = await conduct(prepared, output, ({ summary, next }) => {
+    tellResult(summary, next, output);
+  });
   store?.close();
   return code;
 }

@@ -26,23 +26,33 @@ const MOST_KNOWN = 500;
  * Runs until the user stops it, or until `endOf` returns an exit code. `secondsADay` limits the time for
  * seeds and shrinking on each day. Without it, there is no limit.
  */
-export async function endless(request: CampaignRequest, secondsADay: number | undefined, output: Output): Promise<ExitCode> {
+export async function endless(
+  request: CampaignRequest,
+  secondsADay: number | undefined,
+  output: Output,
+): Promise<ExitCode> {
   const subject = await newSubject(request, output);
   const store = new Store(request.out, 'create');
   const rounds = new Rounds(request, subject, store, output);
   const stop = new AbortController();
-  const ignoreInterrupt = handleInterrupt(() => { stop.abort(); });
+  const ignoreInterrupt = handleInterrupt(() => {
+    stop.abort();
+  });
   const budget = dailyBudget(rounds.series, secondsADay, stop.signal);
   const told: ListedCampaign[] = [];
   let code: ExitCode | null = null;
   while (code === null) {
-    if (!await budget.wait(request.heartbeatSeconds, output)) {
+    if (!(await budget.wait(request.heartbeatSeconds, output))) {
       code = EXIT.interrupted;
       break;
     }
     const prepared = await rounds.next(budget.left(), output);
-    const { writer: { id } } = prepared;
-    const ended = await conduct(prepared, output, (finished) => { tellRound(listed(store.row(id)), finished, budget.text(), output); });
+    const {
+      writer: { id },
+    } = prepared;
+    const ended = await conduct(prepared, output, (finished) => {
+      tellRound(listed(store.row(id)), finished, budget.text(), output);
+    });
     const campaign = listed(store.row(id));
     told.push(campaign);
     if (campaign.status === 'ended') rounds.finish(id, ended.summary);
@@ -55,7 +65,13 @@ export async function endless(request: CampaignRequest, secondsADay: number | un
 }
 
 /** Returns the exit code if the endless campaign must stop, or null if it continues. */
-function endOf(code: ExitCode, campaign: ListedCampaign, { stopOnFirst }: CampaignRequest, known: number, output: Output): ExitCode | null {
+function endOf(
+  code: ExitCode,
+  campaign: ListedCampaign,
+  { stopOnFirst }: CampaignRequest,
+  known: number,
+  output: Output,
+): ExitCode | null {
   if (campaign.status !== 'ended') return code;
   if (stopOnFirst && campaign.failed > campaign.knownFailures) return EXIT.violation;
   if (known < MOST_KNOWN) return null;

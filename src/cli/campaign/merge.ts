@@ -28,23 +28,41 @@ export function merge(given: readonly string[], out: string, output: Output): Ex
   const parts = findParts(given, out);
   const [first, last] = [parts[0], parts.at(-1)];
   if (first === undefined || last === undefined) throw usageError('merge needs the folders of the shards');
-  const { row: { settings } } = first;
+  const {
+    row: { settings },
+  } = first;
   const fold = new CampaignFold(first.row.first_seed, new Set(Object.keys(settings.knownSignatures)), settings.stopAt);
   const stored = parts.map(({ store, id }) => store.read(id, { before: fold }));
-  const joined: StoredSettings = { ...settings, seeds: fold.seeds, seconds: null, from: fold.firstSeed, shard: null, merged: true };
+  const joined: StoredSettings = {
+    ...settings,
+    seeds: fold.seeds,
+    seconds: null,
+    from: fold.firstSeed,
+    shard: null,
+    merged: true,
+  };
   const shrunk = shrunkOf(fold, stored);
   copyCases(parts, fold, shrunk, storedCases(joined, { out }), out);
   const store = new Store(out, 'create');
   const sum = (of: (row: CampaignRow) => number): number => parts.reduce((total, { row }) => total + of(row), 0);
   const id = store.join(joined, parts, {
-    fold, stopped: last.row.stopped, shrunk, wallSeconds: sum((row) => row.wall_seconds), wallSecondsShrinking: sum((row) => row.wall_seconds_shrinking),
+    fold,
+    stopped: last.row.stopped,
+    shrunk,
+    wallSeconds: sum((row) => row.wall_seconds),
+    wallSecondsShrinking: sum((row) => row.wall_seconds_shrinking),
   });
   const merged = store.read(id, { toTell: true });
   store.close();
   const request = requestOf(joined, { out });
   const summary = storedSummary(merged, out);
   const next = afterFindings(request, id, summary, merged.shrunk);
-  const error = leaveRecord(request, { summary, figures: fold.figures.figures(fold.coverage.curve()), next }, [], output);
+  const error = leaveRecord(
+    request,
+    { summary, figures: fold.figures.figures(fold.coverage.curve()), next },
+    [],
+    output,
+  );
   tellResult(summary, next, output);
   if (error !== null) output.warn(error);
   return exitCodeOf(summary, error, fold.broken);
@@ -56,19 +74,32 @@ export function merge(given: readonly string[], out: string, output: Output): Ex
  */
 function shrunkOf(fold: CampaignFold, parts: readonly StoredCampaign[]): ReadonlyMap<string, StoredShrunk> {
   const firsts = new Map<string, number>();
-  for (const { seed, violation: { signature } } of fold.findings) if (!firsts.has(signature)) firsts.set(signature, seed);
-  return new Map([...firsts].slice(0, MOST_SHRUNK).flatMap(([signature, seed]) => {
-    const small = parts.find(({ row }) => seed < row.first_seed + row.seeds)?.shrunk.get(signature);
-    return small === undefined ? [] : [[signature, small]];
-  }));
+  for (const {
+    seed,
+    violation: { signature },
+  } of fold.findings)
+    if (!firsts.has(signature)) firsts.set(signature, seed);
+  return new Map(
+    [...firsts].slice(0, MOST_SHRUNK).flatMap(([signature, seed]) => {
+      const small = parts.find(({ row }) => seed < row.first_seed + row.seeds)?.shrunk.get(signature);
+      return small === undefined ? [] : [[signature, small]];
+    }),
+  );
 }
 
 /** Copies the existing case files. If a file is missing, its run can still be replayed by the seed. */
-function copyCases(parts: readonly Part[], fold: CampaignFold, shrunk: ReadonlyMap<string, StoredShrunk>,
-  cases: SavedCases, out: string): void {
+function copyCases(
+  parts: readonly Part[],
+  fold: CampaignFold,
+  shrunk: ReadonlyMap<string, StoredShrunk>,
+  cases: SavedCases,
+  out: string,
+): void {
   const found = fold.findings.map(({ seed }) => ({ seed, name: cases.nameOf(seed) }));
-  const small = [...shrunk].map(([signature, { file: name }]) =>
-    ({ seed: fold.findings.find(({ violation }) => violation.signature === signature)?.seed ?? 0, name }));
+  const small = [...shrunk].map(([signature, { file: name }]) => ({
+    seed: fold.findings.find(({ violation }) => violation.signature === signature)?.seed ?? 0,
+    name,
+  }));
   for (const { seed, name } of [...found, ...small]) {
     // The folder of another part can contain an older file with the same name.
     const source = join(parts.find(({ row }) => seed < row.first_seed + row.seeds)?.store.folder ?? out, name);
@@ -78,7 +109,9 @@ function copyCases(parts: readonly Part[], fold: CampaignFold, shrunk: ReadonlyM
       copyFileSync(source, join(out, name));
     } catch (error) {
       if (error instanceof CliError) throw error;
-      throw failure(`${printable(join(out, name))}: the case cannot be copied (${reasonOf(error)}); choose another folder with --out DIR`);
+      throw failure(
+        `${printable(join(out, name))}: the case cannot be copied (${reasonOf(error)}); choose another folder with --out DIR`,
+      );
     }
   }
 }

@@ -14,24 +14,54 @@ const LIMIT_MS = 600_000;
 const MOST_CHARACTERS = 8000;
 
 /** Returns the environment variables for the command. */
-export function environmentOf(found: FoundViolation, { system, profile, mutant }: CampaignSummary, id: number | null): { readonly [name: string]: string } {
+export function environmentOf(
+  found: FoundViolation,
+  { system, profile, mutant }: CampaignSummary,
+  id: number | null,
+): { readonly [name: string]: string } {
   const file = (path: string | null): string => (path === null ? '' : resolve(path));
   const variables = {
-    CAMPAIGN: String(id ?? ''), SYSTEM: system, PROFILE: profile, MUTANT: mutant ?? '', SEED: String(found.seed), CHECKER: found.checker, CLASS: found.class,
-    SIGNATURE: found.signature, MESSAGE: found.message, CASE: file(found.case), SHRUNK: file(found.shrunk), REPLAY: found.replay,
+    CAMPAIGN: String(id ?? ''),
+    SYSTEM: system,
+    PROFILE: profile,
+    MUTANT: mutant ?? '',
+    SEED: String(found.seed),
+    CHECKER: found.checker,
+    CLASS: found.class,
+    SIGNATURE: found.signature,
+    MESSAGE: found.message,
+    CASE: file(found.case),
+    SHRUNK: file(found.shrunk),
+    REPLAY: found.replay,
   };
-  return Object.fromEntries(Object.entries(variables).map(([name, value]) =>
-    [`WHITEWATER_${name}`, value.replaceAll('\0', '').slice(0, MOST_CHARACTERS)]));
+  return Object.fromEntries(
+    Object.entries(variables).map(([name, value]) => [
+      `WHITEWATER_${name}`,
+      value.replaceAll('\0', '').slice(0, MOST_CHARACTERS),
+    ]),
+  );
 }
 
 /**
  * Returns null on success, or a description of the error. The output of the command goes to standard error.
  * `stop` ends the command.
  */
-export async function runCommand(command: string, environment: { readonly [name: string]: string }, stop: AbortSignal): Promise<string | null> {
+export async function runCommand(
+  command: string,
+  environment: { readonly [name: string]: string },
+  stop: AbortSignal,
+): Promise<string | null> {
   return new Promise((tell) => {
-    const child = spawn(command, { shell: true, env: { ...process.env, ...environment }, stdio: ['ignore', 2, 2], timeout: LIMIT_MS, signal: stop });
-    child.on('error', (error) => { tell(reasonOf(error)); });
+    const child = spawn(command, {
+      shell: true,
+      env: { ...process.env, ...environment },
+      stdio: ['ignore', 2, 2],
+      timeout: LIMIT_MS,
+      signal: stop,
+    });
+    child.on('error', (error) => {
+      tell(reasonOf(error));
+    });
     child.on('close', (code, signal) => {
       if (code === 0) tell(null);
       else tell(code === null ? `it was ended by ${signal ?? 'a signal'}` : `it ended with ${code}`);

@@ -29,7 +29,7 @@ function partsIn(given: string, out: string): readonly Part[] {
   const { store, id, isExact } = findCampaign(given, out);
   const rows = store.rows();
   // Skip the results of earlier merges, unless there is nothing else.
-  const last = isExact ? store.row(id) : rows.findLast(({ settings }) => !settings.merged) ?? store.row(id);
+  const last = isExact ? store.row(id) : (rows.findLast(({ settings }) => !settings.merged) ?? store.row(id));
   const { shard } = last.settings;
   if (shard === null || isExact) return [{ store, id: last.id, row: last }];
   const newest = new Map<number, Part>();
@@ -37,7 +37,8 @@ function partsIn(given: string, out: string): readonly Part[] {
     const own = row.settings.shard;
     if (own === null || own.of !== shard.of || difference(last, row) !== null) continue;
     // If a shard was started again but is unfinished, use the complete one.
-    if (row.status === 'ended' || newest.get(own.index)?.row.status !== 'ended') newest.set(own.index, { store, id: row.id, row });
+    if (row.status === 'ended' || newest.get(own.index)?.row.status !== 'ended')
+      newest.set(own.index, { store, id: row.id, row });
   }
   return [...newest.values()];
 }
@@ -54,7 +55,9 @@ function neededOf(parts: readonly Part[]): readonly Part[] {
     if (before?.row.stopped === true) break;
     refuseNoPart(part);
     if (part.row.status !== 'ended') {
-      throw usageError(`${campaignName(part)} is unfinished; continue it first: ${commandLine('campaign', '--resume', part.id, '--out', shown(part.store.folder))}`);
+      throw usageError(
+        `${campaignName(part)} is unfinished; continue it first: ${commandLine('campaign', '--resume', part.id, '--out', shown(part.store.folder))}`,
+      );
     }
     if (before !== undefined) checkNeighbours(before, part);
     needed.push(part);
@@ -64,18 +67,31 @@ function neededOf(parts: readonly Part[]): readonly Part[] {
 }
 
 function refuseNoPart(part: Part): void {
-  const { settings: { guided }, series } = part.row;
-  if (guided) throw usageError(`${campaignName(part)} is guided: its runs depend on each other, so it cannot be merged`);
-  if (series !== null) throw usageError(`${campaignName(part)} is a round of an endless campaign. The store keeps only its results, so it cannot be merged`);
+  const {
+    settings: { guided },
+    series,
+  } = part.row;
+  if (guided)
+    throw usageError(`${campaignName(part)} is guided: its runs depend on each other, so it cannot be merged`);
+  if (series !== null)
+    throw usageError(
+      `${campaignName(part)} is a round of an endless campaign. The store keeps only its results, so it cannot be merged`,
+    );
 }
 
 function checkNeighbours(before: Part, part: Part): void {
   const other = difference(before.row, part.row);
-  if (other !== null) throw usageError(`${campaignName(before)} and ${campaignName(part)} cannot be merged, because their settings differ (${other})`);
+  if (other !== null)
+    throw usageError(
+      `${campaignName(before)} and ${campaignName(part)} cannot be merged, because their settings differ (${other})`,
+    );
   const [end, start] = [before.row.first_seed + before.row.seeds, part.row.first_seed];
-  if (start < end) throw usageError(`${partName(before)} and ${partName(part)} overlap: both ran seed ${start}; name each shard once`);
+  if (start < end)
+    throw usageError(`${partName(before)} and ${partName(part)} overlap: both ran seed ${start}; name each shard once`);
   if (start > end && part.row.settings.shard === null) {
-    throw usageError(`seeds ${end} to ${start - 1} are missing between ${campaignName(before)} and ${campaignName(part)}; add the folder that contains them`);
+    throw usageError(
+      `seeds ${end} to ${start - 1} are missing between ${campaignName(before)} and ${campaignName(part)}; add the folder that contains them`,
+    );
   }
 }
 
@@ -85,17 +101,26 @@ function checkShards(parts: readonly Part[]): void {
   if (shard === null) return;
   const there = new Set(parts.map(({ row }) => row.settings.shard?.index));
   const wanted = parts.at(-1)?.row.stopped === true ? Math.max(...[...there].map((index) => index ?? 0)) : shard.of;
-  const missing = Array.from({ length: wanted }, (_, i) => i + 1).filter((index) => !there.has(index)).map((index) => `${index}/${shard.of}`);
+  const missing = Array.from({ length: wanted }, (_, i) => i + 1)
+    .filter((index) => !there.has(index))
+    .map((index) => `${index}/${shard.of}`);
   if (missing.length === 0) return;
-  throw usageError(`${missing.length === 1 ? `shard ${missing.join('')} is` : `shards ${missing.join(', ')} are`} missing; add the folder that contains ${missing.length === 1 ? 'it' : 'them'}`);
+  throw usageError(
+    `${missing.length === 1 ? `shard ${missing.join('')} is` : `shards ${missing.join(', ')} are`} missing; add the folder that contains ${missing.length === 1 ? 'it' : 'them'}`,
+  );
 }
 
 /** Returns the first setting that differs between two campaigns and prevents a merge, or null. */
 function difference(one: CampaignRow, other: CampaignRow): string | null {
   const more = ({ program_version: version, settings }: CampaignRow): readonly (readonly [string, string])[] => [
-    ['version', version], ['--stop-on-first', String(settings.stopOnFirst)], ['--shrink-attempts', String(settings.setup.shrinkAttempts)],
+    ['version', version],
+    ['--stop-on-first', String(settings.stopOnFirst)],
+    ['--shrink-attempts', String(settings.setup.shrinkAttempts)],
     ['known bugs', Object.keys(settings.knownSignatures).sort().join(' ')],
-    ['seeds of all shards', settings.shard === null ? 'no shards' : `${settings.shard.seeds} from ${settings.shard.from}`],
+    [
+      'seeds of all shards',
+      settings.shard === null ? 'no shards' : `${settings.shard.seeds} from ${settings.shard.from}`,
+    ],
   ];
   const others = new Map(more(other));
   const [first] = differences(one, other);

@@ -40,7 +40,10 @@ export const INDEX = 'index.html';
 export async function report(request: ReportRequest, output: Output): Promise<ExitCode> {
   const system = await loadSystem(systemSource(request.system));
   const pages = runUserCode(`--system ${request.system ?? ''}`, () => writePages(request, knownSystems(system)));
-  output.result({ pages }, () => `Wrote ${counted(pages.length, 'page')}. Open ${printable(pages[0] ?? '')} in a browser.`);
+  output.result(
+    { pages },
+    () => `Wrote ${counted(pages.length, 'page')}. Open ${printable(pages[0] ?? '')} in a browser.`,
+  );
   return EXIT.passed;
 }
 
@@ -62,27 +65,50 @@ interface Page {
   readonly text: string;
 }
 
-function pagesOf({ name, campaign, mutants, cases }: ReturnType<typeof readFolder>, source: string | undefined): readonly Page[] {
+function pagesOf(
+  { name, campaign, mutants, cases }: ReturnType<typeof readFolder>,
+  source: string | undefined,
+): readonly Page[] {
   const corpus = runCorpus(cases);
   const runs = cases.map((read): Page => runPageOf(read, corpus, source));
   const links = new Map(cases.map(({ file }) => [basename(file), runPageName(file)]));
-  const ofCases = (file: string): Page => ({ name: file, text: corpusPage(name, corpus, cases.map(({ testCase }) => testCase), links) });
+  const ofCases = (file: string): Page => ({
+    name: file,
+    text: corpusPage(
+      name,
+      corpus,
+      cases.map(({ testCase }) => testCase),
+      links,
+    ),
+  });
   if (campaign !== null) {
-    const told = new Set(campaign.summary.violations.flatMap((found) => [found.case, found.shrunk]).map((file) => basename(file ?? '')));
+    const told = new Set(
+      campaign.summary.violations.flatMap((found) => [found.case, found.shrunk]).map((file) => basename(file ?? '')),
+    );
     const others = cases.map(({ file }) => basename(file)).filter((file) => !told.has(file));
     const table = mutants === null ? [] : [{ name: 'mutants.html', title: 'Table of mutants' }];
-    return [{ name: INDEX, text: campaignPage(campaign, links, otherPages(others, links, table)) },
-      ...(mutants === null ? [] : [{ name: 'mutants.html', text: mutantsPage(mutants) }]), ...runs];
+    return [
+      { name: INDEX, text: campaignPage(campaign, links, otherPages(others, links, table)) },
+      ...(mutants === null ? [] : [{ name: 'mutants.html', text: mutantsPage(mutants) }]),
+      ...runs,
+    ];
   }
   if (mutants === null) return [ofCases(INDEX), ...runs];
   const list = cases.length === 0 ? [] : [{ name: 'cases.html', title: counted(cases.length, 'case') }];
-  return [{ name: INDEX, text: mutantsPage(mutants, otherPages([], links, list)) }, ...list.map((each) => ofCases(each.name)), ...runs];
+  return [
+    { name: INDEX, text: mutantsPage(mutants, otherPages([], links, list)) },
+    ...list.map((each) => ofCases(each.name)),
+    ...runs,
+  ];
 }
 
 /** Creates the page of a case. It replays the run, and compares the digest with that of this process. */
 function runPageOf({ file, testCase, system }: ReadCase, { cases }: CorpusResult, source: string | undefined): Page {
   const entry = cases.find((each) => each.file === shown(file));
-  return { name: runPageName(file), text: pageOf({ testCase, system, words: [shown(file), ...flag('--system', source)] }, entry?.digest ?? '') };
+  return {
+    name: runPageName(file),
+    text: pageOf({ testCase, system, words: [shown(file), ...flag('--system', source)] }, entry?.digest ?? ''),
+  };
 }
 
 function runPageName(file: string): string {
@@ -107,14 +133,22 @@ export function readCases(folder: string, systems: readonly System[]): readonly 
 
 /** Reads everything in a folder that has a page. Throws if there is nothing. */
 function readFolder(folder: string, systems: readonly System[]) {
-  if (!existsSync(folder)) throw usageError(`${folder}: this folder does not exist. To create it with a campaign: ${commandLine('campaign', '--out', folder)}`);
-  if (kindOfPath(folder) !== 'folder') throw usageError(`${folder}: this is a file, but report needs a folder. To make the page of a single case: ${commandLine('replay', folder, '--html', 'run.html')}`);
+  if (!existsSync(folder))
+    throw usageError(
+      `${folder}: this folder does not exist. To create it with a campaign: ${commandLine('campaign', '--out', folder)}`,
+    );
+  if (kindOfPath(folder) !== 'folder')
+    throw usageError(
+      `${folder}: this is a file, but report needs a folder. To make the page of a single case: ${commandLine('replay', folder, '--html', 'run.html')}`,
+    );
   const campaign = readRecord(join(folder, CAMPAIGN_FILE));
   const mutants = readMutants(join(folder, MUTANTS_FILE));
   const cases = readCases(folder, systems);
   if (campaign === null && mutants === null && cases.length === 0) {
-    throw usageError(`${folder}: there is nothing to report, because the folder has no ${CAMPAIGN_FILE}, no ${MUTANTS_FILE} and no cases.\n`
-      + `To run a campaign there: ${commandLine('campaign', '--out', folder)}`);
+    throw usageError(
+      `${folder}: there is nothing to report, because the folder has no ${CAMPAIGN_FILE}, no ${MUTANTS_FILE} and no cases.\n` +
+        `To run a campaign there: ${commandLine('campaign', '--out', folder)}`,
+    );
   }
   return { name: shown(folder), campaign, mutants, cases };
 }
@@ -126,8 +160,10 @@ function readRecord(file: string): CampaignRecord | null {
   const parsed = parseRecord(json);
   if (parsed.ok) return parsed.record;
   if ('problems' in parsed) throw invalid(file, parsed.problems, 'Run the campaign again.');
-  throw usageError(`${file}: written by a later version of this program (format ${parsed.newer}; this version reads up to ${RECORD_VERSION}). `
-    + 'Use that version, or run the campaign again with this one.');
+  throw usageError(
+    `${file}: written by a later version of this program (format ${parsed.newer}; this version reads up to ${RECORD_VERSION}). ` +
+      'Use that version, or run the campaign again with this one.',
+  );
 }
 
 function readMutants(file: string): MutantsResult | null {
@@ -140,8 +176,13 @@ function readMutants(file: string): MutantsResult | null {
 
 function invalid(file: string, problems: readonly Problem[], advice: string): CliError {
   const lines = problems.slice(0, 5).map((problem) => `${file}: ${problemText(problem)}`);
-  return usageError([...lines, ...(problems.length > 5 ? [`${file}: and ${problems.length - 5} more problems`] : []),
-    `The file was edited, or written by another version of this program. ${advice}`].join('\n'));
+  return usageError(
+    [
+      ...lines,
+      ...(problems.length > 5 ? [`${file}: and ${problems.length - 5} more problems`] : []),
+      `The file was edited, or written by another version of this program. ${advice}`,
+    ].join('\n'),
+  );
 }
 
 /** The size limit, which is far above the size of the largest campaign. */
@@ -161,12 +202,16 @@ function readIfThere(file: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
-    throw usageError(`${file}: not valid JSON (${printable(reasonOf(error).slice(0, 300))}). Run the command that wrote it again.`);
+    throw usageError(
+      `${file}: not valid JSON (${printable(reasonOf(error).slice(0, 300))}). Run the command that wrote it again.`,
+    );
   }
 }
 
 function refuseExisting(folder: string, pages: readonly Page[]): void {
   const there = pages.filter(({ name }) => existsSync(join(folder, name))).map(({ name }) => shown(join(folder, name)));
   if (there.length === 0) return;
-  throw usageError(`${printable(there[0] ?? '')}: this page already exists${there.length === 1 ? '' : ` (and ${there.length - 1} more)`}. Use --force to overwrite it.`);
+  throw usageError(
+    `${printable(there[0] ?? '')}: this page already exists${there.length === 1 ? '' : ` (and ${there.length - 1} more)`}. Use --force to overwrite it.`,
+  );
 }

@@ -44,11 +44,20 @@ export class Rounds {
     this.series = store.series(nameOf(request, system));
     this.last = this.series.last();
     const row = this.last === undefined ? null : store.row(this.last);
-    const changed = row === null ? null
-      : whatChanged(store, row, requestOf(row.settings, request), { ...subject, profile: profileOf(system, row.profile) });
-    if (changed !== null) output.note(`campaign ${this.last ?? ''}: ${changed}; so all seeds are run again, and violations that were found before count as new`);
+    const changed =
+      row === null
+        ? null
+        : whatChanged(store, row, requestOf(row.settings, request), {
+            ...subject,
+            profile: profileOf(system, row.profile),
+          });
+    if (changed !== null)
+      output.note(
+        `campaign ${this.last ?? ''}: ${changed}; so all seeds are run again, and violations that were found before count as new`,
+      );
     this.round = { series: this.series.name, generation: (row?.generation ?? 0) + (changed === null ? 0 : 1) };
-    this.profiles = request.profile === undefined ? system.profiles.filter(({ beyondModel }) => beyondModel !== true) : [profile];
+    this.profiles =
+      request.profile === undefined ? system.profiles.filter(({ beyondModel }) => beyondModel !== true) : [profile];
     this.turn = this.profiles.findIndex((each) => each.name === row?.profile) + 1;
     this.isCut = changed === null && row !== null && row.status !== 'ended';
     this.known = new Map([...this.foundBefore(), ...subject.known]);
@@ -68,7 +77,13 @@ export class Rounds {
     const profile = this.profiles[this.turn++ % this.profiles.length] ?? this.subject.profile;
     const seconds = Math.min(request.seconds ?? (request.seeds === undefined ? ROUND_SECONDS : Infinity), secondsLeft);
     const from = series.nextSeeds(round.generation).get(profile.name) ?? request.from;
-    const own: CampaignRequest = { ...request, profile: profile.name, from, stopOnFirst: true, seconds: finite(seconds) };
+    const own: CampaignRequest = {
+      ...request,
+      profile: profile.name,
+      from,
+      stopOnFirst: true,
+      seconds: finite(seconds),
+    };
     const subject = { ...this.subject, profile, known: new Map(this.known) };
     const settings = settingsOf(own, subject);
     const writer = store.begin(settings, round);
@@ -102,7 +117,14 @@ export class Rounds {
 
 /** Returns the name of the series. Rounds with the same name belong to the same endless campaign. */
 function nameOf({ mutant, nodes, fixed, stopAt, guided }: CampaignRequest, { name }: System): string {
-  return [name, mutant ?? 'correct', `nodes ${nodes ?? 'as drawn'}`, `stop at ${stopAt}`, ...valueTexts(fixed), ...(guided ? ['guided'] : [])].join(', ');
+  return [
+    name,
+    mutant ?? 'correct',
+    `nodes ${nodes ?? 'as drawn'}`,
+    `stop at ${stopAt}`,
+    ...valueTexts(fixed),
+    ...(guided ? ['guided'] : []),
+  ].join(', ');
 }
 
 function finite(seconds: number): number | undefined {

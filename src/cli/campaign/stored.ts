@@ -2,7 +2,12 @@
  * `list`, `show` and `compare`: print information about stored campaigns.
  */
 import { compareCampaigns } from '../../campaign/results/compare.ts';
-import { campaignsText, comparisonText, type ListedCampaign, storedHeading } from '../../report/campaigns/campaigns-text.ts';
+import {
+  campaignsText,
+  comparisonText,
+  type ListedCampaign,
+  storedHeading,
+} from '../../report/campaigns/campaigns-text.ts';
 import { EXIT, type ExitCode } from '../../io/exit.ts';
 import { commandLine, flag, shown } from '../../io/invocation.ts';
 import { textWidth } from '../terminal/look.ts';
@@ -21,10 +26,21 @@ export function list(out: string, output: Output): ExitCode {
   const place = flag('--out', out === DEFAULT_OUT ? undefined : shown(out));
   const cut = campaigns.findLast(({ status }) => status !== 'ended');
   const last = campaigns.at(-1);
-  output.result(campaigns, () => campaignsText(campaigns, [
-    ...(cut === undefined ? [] : [[commandLine('campaign', '--resume', cut.id, ...place), `Continue campaign ${cut.id}`] as const]),
-    ...(last === undefined ? [] : [[commandLine('show', last.id, ...place), 'Show the results of the last campaign'] as const]),
-  ], textWidth(), output.paint));
+  output.result(campaigns, () =>
+    campaignsText(
+      campaigns,
+      [
+        ...(cut === undefined
+          ? []
+          : [[commandLine('campaign', '--resume', cut.id, ...place), `Continue campaign ${cut.id}`] as const]),
+        ...(last === undefined
+          ? []
+          : [[commandLine('show', last.id, ...place), 'Show the results of the last campaign'] as const]),
+      ],
+      textWidth(),
+      output.paint,
+    ),
+  );
   return EXIT.passed;
 }
 
@@ -42,21 +58,64 @@ export function compare(before: string, after: string, out: string, output: Outp
   const read = (given: string) => {
     const part = findCampaign(given, out);
     const stored = part.store.read(part.id, { toTell: true });
-    return { name: campaignName(part), row: stored.row, campaign: listed(stored.row), summary: storedSummary(stored, part.store.folder) };
+    return {
+      name: campaignName(part),
+      row: stored.row,
+      campaign: listed(stored.row),
+      summary: storedSummary(stored, part.store.folder),
+    };
   };
   const [one, other] = [read(before), read(after)];
-  const comparison = { differentSettings: differences(one.row, other.row), ...compareCampaigns(one.summary, other.summary) };
-  output.result({ before: one.campaign, after: other.campaign, ...comparison },
-    () => comparisonText(comparison, one, other, textWidth(), output.paint));
+  const comparison = {
+    differentSettings: differences(one.row, other.row),
+    ...compareCampaigns(one.summary, other.summary),
+  };
+  output.result({ before: one.campaign, after: other.campaign, ...comparison }, () =>
+    comparisonText(comparison, one, other, textWidth(), output.paint),
+  );
   return comparison.new.length > 0 ? EXIT.violation : EXIT.passed;
 }
 
 /** Converts a stored campaign to a line of the list. */
 export function listed(row: CampaignRow): ListedCampaign {
-  const { id, started: begun, updated, status, system, profile, mutant, program_version: programVersion, first_seed: firstSeed } = row;
-  const { seeds, passed, failed, known_failures: knownFailures, unknown, digest, settings: { guided, shard, merged } } = row;
+  const {
+    id,
+    started: begun,
+    updated,
+    status,
+    system,
+    profile,
+    mutant,
+    program_version: programVersion,
+    first_seed: firstSeed,
+  } = row;
+  const {
+    seeds,
+    passed,
+    failed,
+    known_failures: knownFailures,
+    unknown,
+    digest,
+    settings: { guided, shard, merged },
+  } = row;
   return {
-    id, begun, updated, status, system, profile, mutant, guided, shard: shard === null ? null : `${shard.index}/${shard.of}`, merged,
-    programVersion, firstSeed, seeds, passed, failed, knownFailures, unknown, digest,
+    id,
+    begun,
+    updated,
+    status,
+    system,
+    profile,
+    mutant,
+    guided,
+    shard: shard === null ? null : `${shard.index}/${shard.of}`,
+    merged,
+    programVersion,
+    firstSeed,
+    seeds,
+    passed,
+    failed,
+    knownFailures,
+    unknown,
+    digest,
   };
 }

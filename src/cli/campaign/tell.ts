@@ -5,7 +5,10 @@ import { join } from 'node:path';
 import type { CampaignFold } from '../../campaign/results/fold.ts';
 import { GENERATION } from '../../campaign/guidance/guided-search.ts';
 import {
-  type CampaignCourse, type CampaignSummary, type ShrunkCase, summarise,
+  type CampaignCourse,
+  type CampaignSummary,
+  type ShrunkCase,
+  summarise,
 } from '../../campaign/results/summary.ts';
 import type { Advice } from '../../report/terminal/advice.ts';
 import { campaignText, headLines } from '../../report/campaigns/campaign-text.ts';
@@ -20,10 +23,22 @@ import { valueTexts } from '../options/value-texts.ts';
 import { type SavedCases, storedCases } from '../../campaign/engine/saved-cases.ts';
 
 /** Prints the result of a campaign, and passes it to reporters. */
-export function tellResult(summary: CampaignSummary, next: Advice, output: Output, heading: readonly string[] = []): void {
+export function tellResult(
+  summary: CampaignSummary,
+  next: Advice,
+  output: Output,
+  heading: readonly string[] = [],
+): void {
   const { paint, quiet } = output;
-  output.result(summary, () => [...heading, quiet ? headLines(summary, textWidth(), paint).join('\n') : campaignText(summary, next, textWidth(), paint)].join('\n'),
-    () => campaignTests(summary));
+  output.result(
+    summary,
+    () =>
+      [
+        ...heading,
+        quiet ? headLines(summary, textWidth(), paint).join('\n') : campaignText(summary, next, textWidth(), paint),
+      ].join('\n'),
+    () => campaignTests(summary),
+  );
 }
 
 /** `broken` is the number of seeds on which the program itself failed. */
@@ -43,22 +58,46 @@ export interface Told extends Omit<CampaignCourse, 'saved' | 'known' | 'shrunk'>
   readonly corpusSize: number;
 }
 
-export function summaryOf({ setup, guided, fixed, knownSignatures }: StoredSettings, cases: SavedCases, told: Told): CampaignSummary {
+export function summaryOf(
+  { setup, guided, fixed, knownSignatures }: StoredSettings,
+  cases: SavedCases,
+  told: Told,
+): CampaignSummary {
   const { fold, shrunk, corpusSize, ...course } = told;
   const guidance = guided ? { generations: Math.ceil(fold.seeds / GENERATION), corpusSize } : null;
-  const files = [...fold.findings, ...guided ? fold.undecided : []].map(({ seed }) => [seed, cases.find(seed)] as const);
-  const small = [...shrunk].map(([signature, { playable: _, file, ...each }]): [string, ShrunkCase] =>
-    [signature, { ...each, file: shown(join(cases.folder, file)) }]);
-  return summarise(fold, { ...setup, ...(fixed === undefined ? {} : { set: valueTexts(fixed) }), guidance }, {
-    ...course, saved: new Map(files), known: new Map(Object.entries(knownSignatures).map(([signature, file]) => [signature, shown(file)])), shrunk: new Map(small),
-  });
+  const files = [...fold.findings, ...(guided ? fold.undecided : [])].map(
+    ({ seed }) => [seed, cases.find(seed)] as const,
+  );
+  const small = [...shrunk].map(([signature, { playable: _, file, ...each }]): [string, ShrunkCase] => [
+    signature,
+    { ...each, file: shown(join(cases.folder, file)) },
+  ]);
+  return summarise(
+    fold,
+    { ...setup, ...(fixed === undefined ? {} : { set: valueTexts(fixed) }), guidance },
+    {
+      ...course,
+      saved: new Map(files),
+      known: new Map(Object.entries(knownSignatures).map(([signature, file]) => [signature, shown(file)])),
+      shrunk: new Map(small),
+    },
+  );
 }
 
 /** Returns the summary of a campaign that is stored in the folder `out`. */
-export function storedSummary({ row, fold, shrunk, corpusSize, coverage }: StoredCampaign, out: string): CampaignSummary {
+export function storedSummary(
+  { row, fold, shrunk, corpusSize, coverage }: StoredCampaign,
+  out: string,
+): CampaignSummary {
   const { settings } = row;
   return summaryOf(settings, storedCases(settings, { out }), {
-    fold, shrunk, corpusSize, coverage, interrupted: row.status === 'running' || row.status === 'interrupted',
-    wallSeconds: row.wall_seconds, wallSecondsShrinking: row.wall_seconds_shrinking, error: row.error,
+    fold,
+    shrunk,
+    corpusSize,
+    coverage,
+    interrupted: row.status === 'running' || row.status === 'interrupted',
+    wallSeconds: row.wall_seconds,
+    wallSecondsShrinking: row.wall_seconds_shrinking,
+    error: row.error,
   });
 }

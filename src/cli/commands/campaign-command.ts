@@ -5,47 +5,120 @@ import { type CampaignRequest, DEFAULT_SHRINK_ATTEMPTS } from '../../campaign/en
 import { defineCommand } from '../command.ts';
 import { type ExitCode, usageError } from '../../io/exit.ts';
 import {
-  commonOptions, DEFAULT_OUT, DEFAULT_STOP_AT, duration, jobsOf, jobsOption, optional, reporterOptions,
-  reportingOutputOf, seedOptions, stopAtOption, systemOption, wholeNumber,
+  commonOptions,
+  DEFAULT_OUT,
+  DEFAULT_STOP_AT,
+  duration,
+  jobsOf,
+  jobsOption,
+  optional,
+  reporterOptions,
+  reportingOutputOf,
+  seedOptions,
+  stopAtOption,
+  systemOption,
+  wholeNumber,
 } from '../options/options.ts';
 import type { Output } from '../terminal/output.ts';
 import { MOST_ATTEMPTS } from '../runs/shrink-request.ts';
 
 /** Options that define a campaign. A resumed campaign takes them from the store. */
 const defining = {
-  'seeds': { requiresArg: true, coerce: wholeNumber('--seeds', 1, Number.MAX_SAFE_INTEGER), describe: 'Number of seeds to run' },
-  'time': { requiresArg: true, coerce: duration('--time'), defaultDescription: '30s without --seeds',
-    describe: 'Stop after this time: 60s, 10m, 2h' },
-  'from': { requiresArg: true, coerce: wholeNumber('--from', 0, 2 ** 52), defaultDescription: '0', describe: 'First seed' },
-  'guided': { type: 'boolean', default: false,
-    describe: 'Vary the plans that led to new situations, instead of drawing every plan anew (docs/guidance.md)' },
+  'seeds': {
+    requiresArg: true,
+    coerce: wholeNumber('--seeds', 1, Number.MAX_SAFE_INTEGER),
+    describe: 'Number of seeds to run',
+  },
+  'time': {
+    requiresArg: true,
+    coerce: duration('--time'),
+    defaultDescription: '30s without --seeds',
+    describe: 'Stop after this time: 60s, 10m, 2h',
+  },
+  'from': {
+    requiresArg: true,
+    coerce: wholeNumber('--from', 0, 2 ** 52),
+    defaultDescription: '0',
+    describe: 'First seed',
+  },
+  'guided': {
+    type: 'boolean',
+    default: false,
+    describe: 'Vary the plans that led to new situations, instead of drawing every plan anew (docs/guidance.md)',
+  },
   ...seedOptions,
   ...stopAtOption,
-  'stop-on-first': { type: 'boolean', default: false, describe: 'Stop the campaign at the first violation that --stop-at names' },
-  'shard': { requiresArg: true, coerce: optional(shardOf), describe: 'Run one part of the seeds, such as 2/5; merge joins the parts' },
-  'known': { type: 'string', requiresArg: true, describe: 'Case, or folder of cases, of known bugs: count them, but do not fail because of them' },
-  'shrink-attempts': { requiresArg: true, coerce: wholeNumber('--shrink-attempts', 0, MOST_ATTEMPTS), defaultDescription: `${DEFAULT_SHRINK_ATTEMPTS}, fewer for long runs`,
-    describe: 'Try at most this many smaller cases for each kind of violation; 0: do not shrink' },
+  'stop-on-first': {
+    type: 'boolean',
+    default: false,
+    describe: 'Stop the campaign at the first violation that --stop-at names',
+  },
+  'shard': {
+    requiresArg: true,
+    coerce: optional(shardOf),
+    describe: 'Run one part of the seeds, such as 2/5; merge joins the parts',
+  },
+  'known': {
+    type: 'string',
+    requiresArg: true,
+    describe: 'Case, or folder of cases, of known bugs: count them, but do not fail because of them',
+  },
+  'shrink-attempts': {
+    requiresArg: true,
+    coerce: wholeNumber('--shrink-attempts', 0, MOST_ATTEMPTS),
+    defaultDescription: `${DEFAULT_SHRINK_ATTEMPTS}, fewer for long runs`,
+    describe: 'Try at most this many smaller cases for each kind of violation; 0: do not shrink',
+  },
   ...systemOption,
 } as const satisfies Record<string, Options>;
 
 export const campaignOptions = {
   ...defining,
-  'resume': { requiresArg: true, coerce: resumed, describe: 'Resume an interrupted campaign: its number (see list), or last' },
-  'continue': { type: 'boolean', default: false, describe: 'Resume the campaign with the same options if there is one, or start it' },
-  'forever': { type: 'boolean', default: false,
-    describe: 'Run rounds of --time (10m) or --seeds, each in the next profile, until Ctrl-C' },
-  'daily-budget': { requiresArg: true, coerce: duration('--daily-budget', 1), describe: 'With --forever: run at most this long each day, such as 6h' },
-  'heartbeat': { requiresArg: true, coerce: duration('--heartbeat'), defaultDescription: '1m with --forever',
-    describe: 'Without a progress bar, print a status line at this interval' },
+  'resume': {
+    requiresArg: true,
+    coerce: resumed,
+    describe: 'Resume an interrupted campaign: its number (see list), or last',
+  },
+  'continue': {
+    type: 'boolean',
+    default: false,
+    describe: 'Resume the campaign with the same options if there is one, or start it',
+  },
+  'forever': {
+    type: 'boolean',
+    default: false,
+    describe: 'Run rounds of --time (10m) or --seeds, each in the next profile, until Ctrl-C',
+  },
+  'daily-budget': {
+    requiresArg: true,
+    coerce: duration('--daily-budget', 1),
+    describe: 'With --forever: run at most this long each day, such as 6h',
+  },
+  'heartbeat': {
+    requiresArg: true,
+    coerce: duration('--heartbeat'),
+    defaultDescription: '1m with --forever',
+    describe: 'Without a progress bar, print a status line at this interval',
+  },
   ...jobsOption,
-  'queue': { type: 'string', requiresArg: true,
-    describe: 'Let workers on other machines run the seeds, through this Redis: redis://HOST:6379 (see worker)' },
-  'out': { type: 'string', requiresArg: true, defaultDescription: DEFAULT_OUT, describe: 'Folder for the failing cases, campaign.json and the store of campaigns' },
+  'queue': {
+    type: 'string',
+    requiresArg: true,
+    describe: 'Let workers on other machines run the seeds, through this Redis: redis://HOST:6379 (see worker)',
+  },
+  'out': {
+    type: 'string',
+    requiresArg: true,
+    defaultDescription: DEFAULT_OUT,
+    describe: 'Folder for the failing cases, campaign.json and the store of campaigns',
+  },
   'html': { type: 'boolean', default: false, describe: 'Also write HTML pages to that folder' },
   'force': { type: 'boolean', default: false, describe: 'With --html: overwrite existing pages' },
-  'on-violation': { type: 'string', requiresArg: true,
-    describe: 'Run this command for each new kind of violation; WHITEWATER_* variables describe it (docs/store.md)' },
+  'on-violation': {
+    type: 'string',
+    requiresArg: true,
+    describe: 'Run this command for each new kind of violation; WHITEWATER_* variables describe it (docs/store.md)',
+  },
   ...reporterOptions,
   ...commonOptions,
 } as const satisfies Record<string, Options>;
@@ -62,18 +135,23 @@ const GROUPS: readonly (readonly [heading: string, options: readonly (keyof type
 export type CampaignArguments = ArgumentsCamelCase<InferredOptionTypes<typeof campaignOptions>>;
 
 export const campaignCommand = defineCommand({
-  positionals: {}, options: campaignOptions,
+  positionals: {},
+  options: campaignOptions,
   help: (parser) => GROUPS.reduce((grouped, [heading, names]) => grouped.group([...names], heading), parser),
   run: async (args) => runCampaign(args),
 });
 
 /** `calledAs` contains the words of another command that the user has called. */
 export async function runCampaign(args: CampaignArguments, calledAs?: readonly string[]): Promise<ExitCode> {
-  const request = { ...requestOf(args), ...await fixedOf(args), ...(calledAs === undefined ? {} : { calledAs }) };
+  const request = { ...requestOf(args), ...(await fixedOf(args)), ...(calledAs === undefined ? {} : { calledAs }) };
   return run(args, request, await reportingOutputOf(args));
 }
 
-async function run({ forever, resume: id, 'daily-budget': secondsADay }: CampaignArguments, request: CampaignRequest, output: Output): Promise<ExitCode> {
+async function run(
+  { forever, 'resume': id, 'daily-budget': secondsADay }: CampaignArguments,
+  request: CampaignRequest,
+  output: Output,
+): Promise<ExitCode> {
   if (forever) {
     const { endless } = await import('../campaign/endless.ts');
     return endless(request, secondsADay, output);
@@ -82,7 +160,10 @@ async function run({ forever, resume: id, 'daily-budget': secondsADay }: Campaig
   return id === undefined ? campaign(request, output) : resume(id, request, output);
 }
 
-async function fixedOf({ set, nodes }: CampaignArguments): Promise<Pick<CampaignRequest, 'fixed' | 'fixedBy' | 'nodes'>> {
+async function fixedOf({
+  set,
+  nodes,
+}: CampaignArguments): Promise<Pick<CampaignRequest, 'fixed' | 'fixedBy' | 'nodes'>> {
   if (set === undefined) return { nodes };
   const { readValues } = await import('../options/fixed-values.ts');
   return readValues(set, nodes);
@@ -91,30 +172,48 @@ async function fixedOf({ set, nodes }: CampaignArguments): Promise<Pick<Campaign
 function requestOf(args: CampaignArguments): CampaignRequest {
   checkTogether(args);
   return {
-    ...args, ...partOf(args), seconds: args.time, mutant: args.break === 'none' ? undefined : args.break,
-    stopAt: args.stopAt ?? DEFAULT_STOP_AT, out: args.out ?? DEFAULT_OUT, continues: args.continue,
-    heartbeatSeconds: args.heartbeat ?? (args.forever ? 60 : undefined), jobs: jobsOf(args),
+    ...args,
+    ...partOf(args),
+    seconds: args.time,
+    mutant: args.break === 'none' ? undefined : args.break,
+    stopAt: args.stopAt ?? DEFAULT_STOP_AT,
+    out: args.out ?? DEFAULT_OUT,
+    continues: args.continue,
+    heartbeatSeconds: args.heartbeat ?? (args.forever ? 60 : undefined),
+    jobs: jobsOf(args),
   };
 }
 
 /** Throws if options contradict each other. */
 function checkTogether(args: CampaignArguments): void {
-  const given = (names: readonly string[]): string | undefined => Object.entries(args)
-    .find(([name, value]) => names.includes(name) && value !== undefined && value !== false)?.[0];
+  const given = (names: readonly string[]): string | undefined =>
+    Object.entries(args).find(([name, value]) => names.includes(name) && value !== undefined && value !== false)?.[0];
   const stranger = given([...Object.keys(defining), 'continue', 'forever']);
-  if (args.resume !== undefined && stranger !== undefined) throw usageError(`--resume uses the options that the campaign was started with; remove --${stranger}`);
+  if (args.resume !== undefined && stranger !== undefined)
+    throw usageError(`--resume uses the options that the campaign was started with; remove --${stranger}`);
   const finite = given(['shard', 'continue', 'html', 'reporter']);
-  if (args.forever && finite !== undefined) throw usageError(`--forever runs until Ctrl-C and resumes by itself; remove --${finite}`);
+  if (args.forever && finite !== undefined)
+    throw usageError(`--forever runs until Ctrl-C and resumes by itself; remove --${finite}`);
   if (!args.forever && args['daily-budget'] !== undefined) throw usageError('--daily-budget needs --forever');
 }
 
 /** Returns the seeds to run. With --shard, these are only the seeds of this shard. */
-function partOf({ shard, seeds, from = 0, guided, time }: CampaignArguments): Pick<CampaignRequest, 'seeds' | 'from' | 'shard'> {
+function partOf({
+  shard,
+  seeds,
+  from = 0,
+  guided,
+  time,
+}: CampaignArguments): Pick<CampaignRequest, 'seeds' | 'from' | 'shard'> {
   if (shard === undefined) return { seeds, from, shard };
   const { index, of } = shard;
-  if (seeds === undefined) throw usageError(`--shard ${index}/${of} needs --seeds N: the number of seeds of all shards together`);
+  if (seeds === undefined)
+    throw usageError(`--shard ${index}/${of} needs --seeds N: the number of seeds of all shards together`);
   if (time !== undefined) throw usageError(`--shard ${index}/${of}: a shard must run all of its seeds; remove --time`);
-  if (guided) throw usageError(`--shard ${index}/${of}: a guided campaign learns from its own runs and cannot be split; remove --shard or --guided`);
+  if (guided)
+    throw usageError(
+      `--shard ${index}/${of}: a guided campaign learns from its own runs and cannot be split; remove --shard or --guided`,
+    );
   if (seeds < of) throw usageError(`--shard ${index}/${of}: ${seeds} seeds are too few for ${of} shards`);
   return { ...seedsOfShard({ from, seeds }, shard), shard: { ...shard, from, seeds } };
 }
@@ -122,7 +221,9 @@ function partOf({ shard, seeds, from = 0, guided, time }: CampaignArguments): Pi
 function shardOf(text: string): Shard {
   const [, index = 0, of = 0] = (/^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? []).map(Number);
   if (index >= 1 && index <= of) return { index, of };
-  throw usageError(`--shard must be the number of a shard and the number of shards, such as 2/5; found ${JSON.stringify(text)}`);
+  throw usageError(
+    `--shard must be the number of a shard and the number of shards, such as 2/5; found ${JSON.stringify(text)}`,
+  );
 }
 
 function resumed(given: unknown): number | 'last' | undefined {

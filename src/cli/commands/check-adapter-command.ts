@@ -6,6 +6,7 @@ import { commonOptions, outputOf, systemOption } from '../options/options.ts';
 const options = { ...systemOption, ...commonOptions } as const satisfies Record<string, Options>;
 
 export const checkAdapterCommand = defineCommand({
-  positionals: {}, options,
+  positionals: {},
+  options,
   run: async (args) => (await import('../libraries/check-adapter.ts')).checkAdapter(args.system, outputOf(args)),
 });

@@ -13,23 +13,78 @@ import { programName, shown } from '../../io/invocation.ts';
 import { duration, oneOf, optional, outputOf, textOf, wholeNumber } from '../options/options.ts';
 import { campaignOptions, runCampaign } from './campaign-command.ts';
 
-const { system: _system, profile: _profile, nodes: _nodes, break: _break, guided: _guided, queue: _queue, ...shared } = campaignOptions;
+const {
+  system: _system,
+  profile: _profile,
+  nodes: _nodes,
+  break: _break,
+  guided: _guided,
+  queue: _queue,
+  ...shared
+} = campaignOptions;
 
 const own = {
-  'workload': { alias: 'w', requiresArg: true, coerce: oneOf('--workload', 'workload', WORKLOAD_NAMES), defaultDescription: 'lin-kv',
-    describe: `What clients request: ${WORKLOAD_NAMES.join(', ')}` },
+  'workload': {
+    alias: 'w',
+    requiresArg: true,
+    coerce: oneOf('--workload', 'workload', WORKLOAD_NAMES),
+    defaultDescription: 'lin-kv',
+    describe: `What clients request: ${WORKLOAD_NAMES.join(', ')}`,
+  },
   'bin': { type: 'string', requiresArg: true, describe: 'The program, as in Maelstrom' },
-  'node-count': { requiresArg: true, coerce: wholeNumber('--node-count', 1, 30), defaultDescription: '5', describe: 'Number of nodes' },
-  'time-limit': { requiresArg: true, coerce: duration('--time-limit'), defaultDescription: '10', describe: 'Virtual seconds in which clients send requests' },
-  'rate': { requiresArg: true, coerce: optional(rateOf), defaultDescription: String(DEFAULT_RATE), describe: 'Requests of all clients per virtual second' },
-  'concurrency': { requiresArg: true, coerce: optional(concurrencyOf), defaultDescription: '1n', describe: 'Number of clients; 2n: two per node' },
-  'latency': { requiresArg: true, coerce: optional(latencyOf), defaultDescription: 'drawn by the seed', describe: 'Mean time of a message between two nodes, in milliseconds' },
-  'nemesis': { requiresArg: true, coerce: optional(nemesesOf), describe: `Faults, separated by commas: ${NEMESES.join(', ')}` },
-  'topology': { requiresArg: true, coerce: oneOf('--topology', 'topology', TOPOLOGIES), defaultDescription: 'grid',
-    describe: `Neighbours in the workload broadcast: ${TOPOLOGIES.join(', ')}` },
-  'consistency-models': { requiresArg: true, coerce: optional(levelsOf), defaultDescription: 'strict-serializable',
-    describe: 'Levels that transactions must comply with, separated by commas (docs/transactions.md)' },
-  'availability': { requiresArg: true, coerce: optional(availabilityOf), defaultDescription: 'any', describe: 'Part of the requests that must succeed: total, or a number up to 1' },
+  'node-count': {
+    requiresArg: true,
+    coerce: wholeNumber('--node-count', 1, 30),
+    defaultDescription: '5',
+    describe: 'Number of nodes',
+  },
+  'time-limit': {
+    requiresArg: true,
+    coerce: duration('--time-limit'),
+    defaultDescription: '10',
+    describe: 'Virtual seconds in which clients send requests',
+  },
+  'rate': {
+    requiresArg: true,
+    coerce: optional(rateOf),
+    defaultDescription: String(DEFAULT_RATE),
+    describe: 'Requests of all clients per virtual second',
+  },
+  'concurrency': {
+    requiresArg: true,
+    coerce: optional(concurrencyOf),
+    defaultDescription: '1n',
+    describe: 'Number of clients; 2n: two per node',
+  },
+  'latency': {
+    requiresArg: true,
+    coerce: optional(latencyOf),
+    defaultDescription: 'drawn by the seed',
+    describe: 'Mean time of a message between two nodes, in milliseconds',
+  },
+  'nemesis': {
+    requiresArg: true,
+    coerce: optional(nemesesOf),
+    describe: `Faults, separated by commas: ${NEMESES.join(', ')}`,
+  },
+  'topology': {
+    requiresArg: true,
+    coerce: oneOf('--topology', 'topology', TOPOLOGIES),
+    defaultDescription: 'grid',
+    describe: `Neighbours in the workload broadcast: ${TOPOLOGIES.join(', ')}`,
+  },
+  'consistency-models': {
+    requiresArg: true,
+    coerce: optional(levelsOf),
+    defaultDescription: 'strict-serializable',
+    describe: 'Levels that transactions must comply with, separated by commas (docs/transactions.md)',
+  },
+  'availability': {
+    requiresArg: true,
+    coerce: optional(availabilityOf),
+    defaultDescription: 'any',
+    describe: 'Part of the requests that must succeed: total, or a number up to 1',
+  },
 } as const satisfies Record<string, Options>;
 
 /** Options of Maelstrom without effect, so that existing commands work, and where to find the same instead. */
@@ -49,34 +104,63 @@ const REPLACED = {
 const flag = { type: 'boolean', hidden: true } as const;
 const valued = { requiresArg: true, hidden: true } as const;
 const replaced = {
-  'log-stderr': flag, 'log-net-send': flag, 'log-net-recv': flag, 'nemesis-interval': valued, 'latency-dist': valued,
-  'key-count': valued, 'max-txn-length': valued, 'max-writes-per-key': valued, 'test-count': valued, 'nodes': valued,
+  'log-stderr': flag,
+  'log-net-send': flag,
+  'log-net-recv': flag,
+  'nemesis-interval': valued,
+  'latency-dist': valued,
+  'key-count': valued,
+  'max-txn-length': valued,
+  'max-writes-per-key': valued,
+  'test-count': valued,
+  'nodes': valued,
 } as const satisfies { readonly [name in keyof typeof REPLACED]: Options };
 
 const positionals = {
-  program: { type: 'string', describe: 'A program that reads and writes JSON lines: node.js, node.wasm (Go) or an executable file' },
+  program: {
+    type: 'string',
+    describe: 'A program that reads and writes JSON lines: node.js, node.wasm (Go) or an executable file',
+  },
 } as const satisfies Record<string, PositionalOptions>;
 
 type Arguments = ArgumentsCamelCase<InferredOptionTypes<typeof own & typeof positionals & typeof shared>>;
 
 export const maelstromCommand = defineCommand({
-  positionals, options: { ...own, ...shared, ...replaced },
-  help: (parser) => parser.group(Object.keys(own), 'Maelstrom:')
-    .example(`${programName()} maelstrom -w broadcast --nemesis partition node.js`, 'test a broadcast while the network is partitioned'),
+  positionals,
+  options: { ...own, ...shared, ...replaced },
+  help: (parser) =>
+    parser
+      .group(Object.keys(own), 'Maelstrom:')
+      .example(
+        `${programName()} maelstrom -w broadcast --nemesis partition node.js`,
+        'test a broadcast while the network is partitioned',
+      ),
   run: async (args) => {
-    for (const [name, instead] of Object.entries(REPLACED)) if (name in args) outputOf(args).note(`--${name} has no effect: ${instead}`);
+    for (const [name, instead] of Object.entries(REPLACED))
+      if (name in args) outputOf(args).note(`--${name} has no effect: ${instead}`);
     const shortfall = rateNote(args);
     if (shortfall !== null) outputOf(args).note(shortfall);
-    return runCampaign({
-      ...args, system: `${MAELSTROM}${programOf(args)}`, profile: args.workload, nodes: args['node-count'], set: [...settingsOf(args), ...args.set ?? []],
-      break: undefined, guided: false, queue: undefined,
-    }, wordsOf(args));
+    return runCampaign(
+      {
+        ...args,
+        system: `${MAELSTROM}${programOf(args)}`,
+        profile: args.workload,
+        nodes: args['node-count'],
+        set: [...settingsOf(args), ...(args.set ?? [])],
+        break: undefined,
+        guided: false,
+        queue: undefined,
+      },
+      wordsOf(args),
+    );
   },
 });
 
 function wordOf(value: unknown): string {
   if (Array.isArray(value)) return value.join(',');
-  return typeof value === 'object' && value !== null && 'isPerNode' in value && 'count' in value ? `${textOf(value.count)}${value.isPerNode === true ? 'n' : ''}` : textOf(value);
+  return typeof value === 'object' && value !== null && 'isPerNode' in value && 'count' in value
+    ? `${textOf(value.count)}${value.isPerNode === true ? 'n' : ''}`
+    : textOf(value);
 }
 
 /** The words that call this command again with other seeds. */
@@ -94,16 +178,18 @@ function wordsOf(args: Arguments): readonly string[] {
 function programOf(args: Arguments): string {
   const { program, bin } = args;
   const isTwice = bin !== undefined && program !== undefined && program !== 'test';
-  if (isTwice || args._.length > 1) throw usageError('maelstrom starts each node without arguments. Write a script that adds them');
+  if (isTwice || args._.length > 1)
+    throw usageError('maelstrom starts each node without arguments. Write a script that adds them');
   const file = bin ?? program;
-  if (file === undefined) throw usageError('maelstrom needs the program of a node: node.js, node.wasm or an executable file');
+  if (file === undefined)
+    throw usageError('maelstrom needs the program of a node: node.js, node.wasm or an executable file');
   refuseMissing(file, file);
   return file;
 }
 
 /** Undefined: the default. */
 function clientsOf({ concurrency, 'node-count': nodes }: Arguments): number | undefined {
-  return concurrency === undefined ? nodes : concurrency.count * (concurrency.isPerNode ? nodes ?? NODES : 1);
+  return concurrency === undefined ? nodes : concurrency.count * (concurrency.isPerNode ? (nodes ?? NODES) : 1);
 }
 
 /** The mean time of a request and its answer, if each seed draws the latency. */
@@ -116,11 +202,13 @@ function rateNote(args: Arguments): string | null {
   const { rate = DEFAULT_RATE, latency } = args;
   const clients = clientsOf(args) ?? NODES;
   const roundTripMs = latency === undefined ? ROUND_TRIP_MS : 2 * Math.min(latency, CLIENT_LATENCY_MS);
-  const pauseMs = 1000 * clients / rate;
+  const pauseMs = (1000 * clients) / rate;
   if (pauseMs >= 5 * roundTripMs) return null;
-  const reached = Number((1000 * clients / (pauseMs + roundTripMs)).toPrecision(2));
-  return `--rate ${rate} will not be reached, because each client waits for its answer: expect roughly ${reached} requests per second. `
-    + `Add --concurrency ${Math.ceil(10 * roundTripMs * rate / 1000)} to come close to it`;
+  const reached = Number(((1000 * clients) / (pauseMs + roundTripMs)).toPrecision(2));
+  return (
+    `--rate ${rate} will not be reached, because each client waits for its answer: expect roughly ${reached} requests per second. ` +
+    `Add --concurrency ${Math.ceil((10 * roundTripMs * rate) / 1000)} to come close to it`
+  );
 }
 
 /** Values for `--set`. */
@@ -130,7 +218,10 @@ function settingsOf(args: Arguments): readonly string[] {
   const given: readonly (readonly [name: string, value: Json | undefined])[] = [
     ['phases.chaosUs', args['time-limit'] === undefined ? undefined : Math.round(1_000_000 * args['time-limit'])],
     ['workload.clients', clients],
-    ['workload.pace', (rate ?? clients) === undefined ? undefined : { ...paceOf(clients ?? NODES, rate ?? DEFAULT_RATE) }],
+    [
+      'workload.pace',
+      (rate ?? clients) === undefined ? undefined : { ...paceOf(clients ?? NODES, rate ?? DEFAULT_RATE) },
+    ],
     // A request must not count as failed because its client gave up early.
     ['workload.timeoutUs', args.availability === undefined ? undefined : TIMEOUT_US],
     // Otherwise, clients would have the latency of the nodes, and could not keep their rate.
@@ -158,7 +249,9 @@ interface Concurrency {
 function concurrencyOf(text: string): Concurrency {
   const [, digits = '', letter = ''] = /^(\d{1,3})(n?)$/.exec(text) ?? [];
   if (Number(digits) > 0) return { count: Number(digits), isPerNode: letter === 'n' };
-  throw usageError(`--concurrency must be a number of clients from 1 to 999, or 2n for two per node; found ${JSON.stringify(text)}`);
+  throw usageError(
+    `--concurrency must be a number of clients from 1 to 999, or 2n for two per node; found ${JSON.stringify(text)}`,
+  );
 }
 
 function rateOf(text: string): number {
@@ -191,5 +284,9 @@ function levelsOf(text: string): TransactionLevel | readonly TransactionLevel[] 
 
 /** Parses names that are separated by commas. */
 function namesOf<Name>(text: string, read: (name: string) => Name | undefined): readonly Name[] {
-  return textOf(text).split(',').map((name) => name.trim()).filter((name) => name !== '').flatMap((name) => read(name) ?? []);
+  return textOf(text)
+    .split(',')
+    .map((name) => name.trim())
+    .filter((name) => name !== '')
+    .flatMap((name) => read(name) ?? []);
 }

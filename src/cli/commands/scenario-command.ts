@@ -5,9 +5,9 @@ import { isScript, refuseMissing } from '../../io/input-files.ts';
 import { commonOptions, outputOf, reporterOptions, reportingOutputOf } from '../options/options.ts';
 
 const runOptions = {
-  'break': { type: 'string', requiresArg: true, describe: 'Run it with this mutant of Raft, which breaks one rule' },
-  'case': { type: 'string', requiresArg: true, describe: 'Save the run as a case, for replay and shrink' },
-  'trace': { type: 'boolean', default: false, describe: 'Print a timeline of the run' },
+  break: { type: 'string', requiresArg: true, describe: 'Run it with this mutant of Raft, which breaks one rule' },
+  case: { type: 'string', requiresArg: true, describe: 'Save the run as a case, for replay and shrink' },
+  trace: { type: 'boolean', default: false, describe: 'Print a timeline of the run' },
   ...reporterOptions,
   ...commonOptions,
 } as const satisfies Record<string, Options>;
@@ -20,7 +20,11 @@ export const listCommand = defineCommand({
 
 export const runCommand = defineCommand({
   positionals: {
-    which: { type: 'string', array: true, describe: 'Names of built-in scenarios, or paths of your own files, which are run as code' },
+    which: {
+      type: 'string',
+      array: true,
+      describe: 'Names of built-in scenarios, or paths of your own files, which are run as code',
+    },
   },
   options: runOptions,
   run: async (args) => {

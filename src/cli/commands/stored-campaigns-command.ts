@@ -41,11 +41,14 @@ export const compareCommand = defineCommand({
 
 export const mergeCommand = defineCommand({
   positionals: {
-    parts: { type: 'string', array: true, demandOption: true, describe: 'The folders that contain the shards, or single campaigns (DIR#ID)' },
+    parts: {
+      type: 'string',
+      array: true,
+      demandOption: true,
+      describe: 'The folders that contain the shards, or single campaigns (DIR#ID)',
+    },
   },
-  options: {
-    out: storeOption('Store the merged campaign in this folder'), ...reporterOptions, ...commonOptions,
-  },
+  options: { out: storeOption('Store the merged campaign in this folder'), ...reporterOptions, ...commonOptions },
   run: async (args) => {
     const { merge } = await import('../campaign/merge.ts');
     return merge(args.parts, args.out ?? DEFAULT_OUT, await reportingOutputOf(args));

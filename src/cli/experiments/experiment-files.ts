@@ -34,13 +34,23 @@ export function checkFiles(name: string, { csv, out, force }: ExperimentRequest)
 /** Returns the existing output files of this experiment in a folder. */
 function filesOf(name: string, folder: string): readonly string[] {
   if (!existsSync(folder)) return [];
-  return readdirSync(folder).filter((file) => ['json', 'html', 'csv'].some((type) => file === `${name}.${type}`)
-    || (file.startsWith(`${name}-`) && file.endsWith('.svg'))).sort();
+  return readdirSync(folder)
+    .filter(
+      (file) =>
+        ['json', 'html', 'csv'].some((type) => file === `${name}.${type}`) ||
+        (file.startsWith(`${name}-`) && file.endsWith('.svg')),
+    )
+    .sort();
 }
 
 /** Returns an error instead of throwing it, because the results are still worth printing. */
-export function writeFiles(presented: Presentation, document: object, command: string, seconds: number,
-  { csv, out }: ExperimentRequest): Written {
+export function writeFiles(
+  presented: Presentation,
+  document: object,
+  command: string,
+  seconds: number,
+  { csv, out }: ExperimentRequest,
+): Written {
   const { name, charts, data } = presented;
   const wanted: (readonly [file: string, text: string])[] = csv === undefined ? [] : [[csv, csvText(data)]];
   if (out !== undefined) {

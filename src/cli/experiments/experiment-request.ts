@@ -33,7 +33,8 @@ const NUMBER = /^\d+(\.\d+)?$/;
 export function decimal(option: string, min: number, max: number, unit: string): Parser<number> {
   return optional((text) => {
     const value = decimalOf(text, min, max);
-    if (value === null) throw usageError(`${option} must be a number of ${unit} from ${min} to ${max}; found ${JSON.stringify(text)}`);
+    if (value === null)
+      throw usageError(`${option} must be a number of ${unit} from ${min} to ${max}; found ${JSON.stringify(text)}`);
     return value;
   });
 }
@@ -47,8 +48,11 @@ export function decimals(option: string, min: number, max: number): Parser<reado
     const known = values.filter((value) => value !== null);
     // Also false if a value is not a number, or is given twice.
     if (new Set(known).size === values.length && values.length <= MOST_VALUES) return known;
-    throw usageError(`${option} must be a number of milliseconds from ${min} to ${max}, or up to ${MOST_VALUES} different numbers such as 1,20; found ${
-      JSON.stringify(text)}`);
+    throw usageError(
+      `${option} must be a number of milliseconds from ${min} to ${max}, or up to ${MOST_VALUES} different numbers such as 1,20; found ${JSON.stringify(
+        text,
+      )}`,
+    );
   });
 }
 
@@ -59,9 +63,12 @@ export function timeouts(option: string, max: number): Parser<readonly [number, 
     const [, first = '', second = ''] = /^([\d.]+)\s*-\s*([\d.]+)$/.exec(text) ?? [];
     const [low, high] = [decimalOf(first, 1, max), decimalOf(second, 1, max)];
     if (low === null || high === null) {
-      throw usageError(`${option} must be two numbers of milliseconds from 1 to ${max}, such as 150-300; found ${JSON.stringify(text)}`);
+      throw usageError(
+        `${option} must be two numbers of milliseconds from 1 to ${max}, such as 150-300; found ${JSON.stringify(text)}`,
+      );
     }
-    if (low > high) throw usageError(`${option} ${text}: the shortest timeout comes first; did you mean ${second}-${first}?`);
+    if (low > high)
+      throw usageError(`${option} ${text}: the shortest timeout comes first; did you mean ${second}-${first}?`);
     return [low, high];
   });
 }

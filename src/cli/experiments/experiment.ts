@@ -32,18 +32,24 @@ export async function experiment(request: ExperimentRequest, output: Output): Pr
   if (ends === null) {
     const trialsPlanned = trials.length;
     const count = { experiment: entry.name, interrupted: true, trials: done, trialsPlanned, wallSeconds };
-    output.result(count, () => `INTERRUPTED  ${entry.name}: only ${grouped(done)} of ${counted(trials.length, 'trial')} finished, so there is no result.`);
+    output.result(
+      count,
+      () =>
+        `INTERRUPTED  ${entry.name}: only ${grouped(done)} of ${counted(trials.length, 'trial')} finished, so there is no result.`,
+    );
     return EXIT.interrupted;
   }
   const { result, presentation } = planned.conclude(samplesOf(ends));
   const document = { ...result, interrupted: false, wallSeconds };
   const command = commandOf(entry, request);
   const written = writeFiles(presentation, document, command, wallSeconds, request);
-  output.result(document, () => [
-    experimentText(presentation, { sentences: textWidth(), tables: tablesWidth() }, output.paint),
-    ...written.files.map((file) => `written: ${printable(shown(file))}`),
-    output.paint.dim(`${counted(trials.length, 'trial')} in ${wallSeconds.toFixed(1)} s; to repeat it: ${command}`),
-  ].join('\n'));
+  output.result(document, () =>
+    [
+      experimentText(presentation, { sentences: textWidth(), tables: tablesWidth() }, output.paint),
+      ...written.files.map((file) => `written: ${printable(shown(file))}`),
+      output.paint.dim(`${counted(trials.length, 'trial')} in ${wallSeconds.toFixed(1)} s; to repeat it: ${command}`),
+    ].join('\n'),
+  );
   if (written.error === null) return EXIT.passed;
   output.warn(written.error);
   return EXIT.failure;
@@ -57,21 +63,34 @@ function tablesWidth(): number {
 
 function list({ csv, out, force }: ExperimentRequest, output: Output): ExitCode {
   if (csv !== undefined || out !== undefined || force) {
-    throw usageError(`--csv, --out and --force need the name of an experiment: ${EXPERIMENTS.map(({ name }) => name).join(', ')}`);
+    throw usageError(
+      `--csv, --out and --force need the name of an experiment: ${EXPERIMENTS.map(({ name }) => name).join(', ')}`,
+    );
   }
   const entries = EXPERIMENTS.map(({ name, tells, usualSeeds: seeds, seedsAre }) => ({ name, tells, seeds, seedsAre }));
-  output.result(entries, () => [
-    fittedTable([{ head: 'experiment' }, { head: 'what it measures' }], entries.map(({ name, tells }) => [name, tells]), tablesWidth()),
-    '',
-    `Run one with: ${output.paint.command(commandLine('experiment', entries[0]?.name))}`,
-  ].join('\n'));
+  output.result(entries, () =>
+    [
+      fittedTable(
+        [{ head: 'experiment' }, { head: 'what it measures' }],
+        entries.map(({ name, tells }) => [name, tells]),
+        tablesWidth(),
+      ),
+      '',
+      `Run one with: ${output.paint.command(commandLine('experiment', entries[0]?.name))}`,
+    ].join('\n'),
+  );
   return EXIT.passed;
 }
 
 function entryOf(name: string): CatalogEntry {
   const entry = EXPERIMENTS.find((known) => known.name === name);
   if (entry !== undefined) return entry;
-  throw usageError(`there is no experiment ${printable(name)}; ${suggestion(name, EXPERIMENTS.map((known) => known.name))}`);
+  throw usageError(
+    `there is no experiment ${printable(name)}; ${suggestion(
+      name,
+      EXPERIMENTS.map((known) => known.name),
+    )}`,
+  );
 }
 
 function askedOf({ name }: CatalogEntry, { seeds, from, timing }: ExperimentRequest): ExperimentAsked {
@@ -85,20 +104,32 @@ function askedOf({ name }: CatalogEntry, { seeds, from, timing }: ExperimentRequ
   // Half of the shortest timeout, as in the paper.
   const { heartbeat = electionMinMs / 2 } = timing;
   if (heartbeat >= electionMinMs) {
-    throw usageError(`--heartbeat ${heartbeat} must be less than the shortest election timeout, ${electionMinMs} ms (--election MIN-MAX); otherwise followers time out between heartbeats`);
+    throw usageError(
+      `--heartbeat ${heartbeat} must be less than the shortest election timeout, ${electionMinMs} ms (--election MIN-MAX); otherwise followers time out between heartbeats`,
+    );
   }
   return {
-    seeds, from,
+    seeds,
+    from,
     timing: {
-      heartbeatMs: heartbeat, electionMinMs, electionMaxMs, rttsMs: rtt, mtbfSeconds: mtbf, nodes,
-      diskMs: disk, lossPercent: loss,
+      heartbeatMs: heartbeat,
+      electionMinMs,
+      electionMaxMs,
+      rttsMs: rtt,
+      mtbfSeconds: mtbf,
+      nodes,
+      diskMs: disk,
+      lossPercent: loss,
     },
   };
 }
 
 /** Runs all trials. `ends` is null if the user interrupted them. */
-async function carryOut(trials: readonly Trial[], { jobs }: ExperimentRequest,
-  output: Output): Promise<{ readonly ends: readonly TrialEnd[] | null; readonly done: number }> {
+async function carryOut(
+  trials: readonly Trial[],
+  { jobs }: ExperimentRequest,
+  output: Output,
+): Promise<{ readonly ends: readonly TrialEnd[] | null; readonly done: number }> {
   const done = new Map<number, TrialEnd>();
   const startMs = performance.now();
   const progress = (): ProgressState => {
@@ -109,7 +140,8 @@ async function carryOut(trials: readonly Trial[], { jobs }: ExperimentRequest,
   };
   const stopping = 'stopping after the current trials; press Ctrl-C again to stop at once';
   const ends = await withWorkers(TRIALS, { jobs, output, progress, stopping }, async (pool, isStopped) =>
-    runAll(pool, TRIALS, { trials }, isStopped, undefined, done));
+    runAll(pool, TRIALS, { trials }, isStopped, undefined, done),
+  );
   return { ends, done: done.size };
 }
 
@@ -124,7 +156,17 @@ function samplesOf(ends: readonly TrialEnd[]): readonly Sample[] {
 /** The command that repeats the experiment. */
 function commandOf({ name }: CatalogEntry, { seeds, from, timing }: ExperimentRequest): string {
   const { heartbeat, election, rtt, mtbf, nodes, disk, loss } = timing;
-  return commandLine('experiment', name, ...flag('--heartbeat', heartbeat), ...flag('--election', election?.join('-')),
-    ...flag('--rtt', rtt?.join(',')), ...flag('--mtbf', mtbf), ...flag('--nodes', nodes), ...flag('--disk', disk),
-    ...flag('--loss', loss), ...flag('--seeds', seeds), ...flag('--from', from === 0 ? undefined : from));
+  return commandLine(
+    'experiment',
+    name,
+    ...flag('--heartbeat', heartbeat),
+    ...flag('--election', election?.join('-')),
+    ...flag('--rtt', rtt?.join(',')),
+    ...flag('--mtbf', mtbf),
+    ...flag('--nodes', nodes),
+    ...flag('--disk', disk),
+    ...flag('--loss', loss),
+    ...flag('--seeds', seeds),
+    ...flag('--from', from === 0 ? undefined : from),
+  );
 }

@@ -34,9 +34,11 @@ export async function checkHistory({ files, ...request }: CheckHistoryRequest, o
   const outcomes: FileOutcome[] = [];
   for (const file of files) outcomes.push(await judged({ ...request, file }));
   const results = outcomes.flatMap((outcome) => (outcome.type === 'judged' ? [outcome] : []));
-  const document = outcomes.map((outcome) => (outcome.type === 'judged' ? outcome.result
-    : { file: outcome.file, verdict: 'refused', message: outcome.message }));
-  if (results.length > 0) output.result(document, () => historyText(results, { verbose: !output.quiet, width: textWidth() }, output.paint));
+  const document = outcomes.map((outcome) =>
+    outcome.type === 'judged' ? outcome.result : { file: outcome.file, verdict: 'refused', message: outcome.message },
+  );
+  if (results.length > 0)
+    output.result(document, () => historyText(results, { verbose: !output.quiet, width: textWidth() }, output.paint));
   for (const outcome of outcomes) if (outcome.type === 'refused') output.warn(outcome.message);
   const codes = new Set(outcomes.map(exitCodeOf));
   return BY_SEVERITY.find((code) => codes.has(code)) ?? EXIT.passed;

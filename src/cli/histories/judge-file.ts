@@ -35,42 +35,73 @@ export type FileOutcome =
 
 export async function judgeFile(request: FileRequest): Promise<FileOutcome> {
   try {
-    const model = typeof request.model === 'object' ? await loadModel(resolve(request.model.file), request.model.file) : request.model;
+    const model =
+      typeof request.model === 'object'
+        ? await loadModel(resolve(request.model.file), request.model.file)
+        : request.model;
     return judgeText(historyFileAt(request.file), model, request);
   } catch (error) {
-    if (error instanceof CliError) return { type: 'refused', file: request.file, message: error.message, exitCode: error.exitCode };
+    if (error instanceof CliError)
+      return { type: 'refused', file: request.file, message: error.message, exitCode: error.exitCode };
     throw error;
   }
 }
 
-function judgeText(file: string, given: HistoryModelName | HistoryModel | undefined, request: FileRequest): FileOutcome {
+function judgeText(
+  file: string,
+  given: HistoryModelName | HistoryModel | undefined,
+  request: FileRequest,
+): FileOutcome {
   const began = performance.now();
   const { recording, format } = readRecording(file, request.format);
   const operations = recording.operations.length;
   const about = { file: request.file, operations, format, initial: shownInitial(request.initial) };
-  if (operations === 0) return { type: 'judged', result: { ...about, ...NOTHING, wallSeconds: secondsSince(began) }, spans: [] };
+  if (operations === 0)
+    return { type: 'judged', result: { ...about, ...NOTHING, wallSeconds: secondsSince(began) }, spans: [] };
   const judged = judgeRecording(recording, { ...request, model: given, format });
   const { model, level } = judged;
-  if (!judged.ok) throw refusal(file, judged.problem, `read as --format ${format}${model === null ? '' : ` --model ${model}`}`);
-  return { type: 'judged', result: { ...about, ...judged.verdict, model, level, wallSeconds: secondsSince(began) }, spans: judged.spans };
+  if (!judged.ok)
+    throw refusal(file, judged.problem, `read as --format ${format}${model === null ? '' : ` --model ${model}`}`);
+  return {
+    type: 'judged',
+    result: { ...about, ...judged.verdict, model, level, wallSeconds: secondsSince(began) },
+    spans: judged.spans,
+  };
 }
 
 /** Returns the parsed history. The text is not kept, because it can need much memory. */
-function readRecording(file: string, given: FormatName | undefined): { readonly recording: Recording; readonly format: FormatName } {
+function readRecording(
+  file: string,
+  given: FormatName | undefined,
+): { readonly recording: Recording; readonly format: FormatName } {
   const text = readHistoryFile(file);
   const isEmpty = /^[\s\uFEFF]*$/.test(text.slice(0, 1000)) && text.trim() === '';
   const format = given ?? guessFormat(file, text) ?? (isEmpty ? 'json' : null);
-  if (format === null) throw refusal(file, unrecognised(text), `the format is not clear from the name or the first lines; add --format ${FORMAT_NAMES.join(', ')}`);
+  if (format === null)
+    throw refusal(
+      file,
+      unrecognised(text),
+      `the format is not clear from the name or the first lines; add --format ${FORMAT_NAMES.join(', ')}`,
+    );
   const parsed = parseRecording(text, format);
   if (!parsed.ok) throw refusal(file, parsed.problem, `read as --format ${format}`);
   const { recording } = parsed;
-  if (!recording.hasOperations && format === 'jepsen-log' && !isEmpty) throw refusal(file, unrecognised(text), `read as --format ${format}`);
+  if (!recording.hasOperations && format === 'jepsen-log' && !isEmpty)
+    throw refusal(file, unrecognised(text), `read as --format ${format}`);
   return { recording, format };
 }
 
 const NOTHING = {
-  verdict: 'unknown', judged: 0, unknown: 'nothing to judge: the file contains no operation of a client', counterexample: null, anomalies: [], holds: null,
-  notes: [], steps: 0, model: null, level: null,
+  verdict: 'unknown',
+  judged: 0,
+  unknown: 'nothing to judge: the file contains no operation of a client',
+  counterexample: null,
+  anomalies: [],
+  holds: null,
+  notes: [],
+  steps: 0,
+  model: null,
+  level: null,
 } as const;
 
 function refusal(file: string, problem: HistoryProblem, how: string): CliError {

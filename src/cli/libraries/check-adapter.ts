@@ -17,7 +17,9 @@ export async function checkAdapter(given: string | undefined, output: Output): P
   if (given === undefined) throw usageError('check-adapter needs --system LIBRARY');
   const system = await loadSystem(systemSource(given));
   if (!isLibrary(system)) {
-    throw usageError(`--system ${given}: ${printable(system.name)} has no adapter to check: check-adapter is for Raft libraries that are connected with \`raftLibrary\` (docs/libraries.md)`);
+    throw usageError(
+      `--system ${given}: ${printable(system.name)} has no adapter to check: check-adapter is for Raft libraries that are connected with \`raftLibrary\` (docs/libraries.md)`,
+    );
   }
   const replay = ({ seed, profile }: NonNullable<AdapterCheck['seen']>): string =>
     commandLine('replay', '--seed', seed, '--profile', profile, '--system', given, '--trace');

@@ -36,8 +36,13 @@ interface Skeleton {
 
 const SKELETONS: { readonly [language in Language]: Skeleton } = {
   js: {
-    example: 'javascript', files: ['raft.js'], support: null, build: null, system: 'raft.js',
-    sign: 'package.json', about: 'It tests a small Raft in `raft.js`. Replace its class `Node` by your library.',
+    example: 'javascript',
+    files: ['raft.js'],
+    support: null,
+    build: null,
+    system: 'raft.js',
+    sign: 'package.json',
+    about: 'It tests a small Raft in `raft.js`. Replace its class `Node` by your library.',
     useCheckout: (folder, checkout) => {
       const name = packageName(checkout);
       const manifest = { private: true, type: 'module', dependencies: { [name]: `file:${checkout}` } };
@@ -46,33 +51,61 @@ const SKELETONS: { readonly [language in Language]: Skeleton } = {
     },
   },
   go: {
-    example: 'etcd-raft', files: ['main.go', 'members.go', 'go.mod', 'go.sum', 'v3.6', 'build.sh', 'patched.diff', 'known'], support: { from: 'go', to: './whitewater' }, build: 'sh build.sh',
-    system: 'libetcdraft.so', sign: 'go.mod', about: 'It tests etcd/raft, and needs Go and a C compiler. Change `main.go` for another library.',
+    example: 'etcd-raft',
+    files: ['main.go', 'members.go', 'go.mod', 'go.sum', 'v3.6', 'build.sh', 'patched.diff', 'known'],
+    support: { from: 'go', to: './whitewater' },
+    build: 'sh build.sh',
+    system: 'libetcdraft.so',
+    sign: 'go.mod',
+    about: 'It tests etcd/raft, and needs Go and a C compiler. Change `main.go` for another library.',
     useCheckout: (folder, checkout) => {
       const module = /^module\s+(\S+)/m.exec(readFileSync(join(checkout, 'go.mod'), 'utf8'))?.[1] ?? '';
-      writeFileSync(join(folder, 'go.mod'), `${readFileSync(join(folder, 'go.mod'), 'utf8')}\nreplace ${module} => ${JSON.stringify(checkout)}\n`);
+      writeFileSync(
+        join(folder, 'go.mod'),
+        `${readFileSync(join(folder, 'go.mod'), 'utf8')}\nreplace ${module} => ${JSON.stringify(checkout)}\n`,
+      );
       return `\`go.mod\` replaces ${module} by ${checkout}.`;
     },
   },
   rust: {
-    example: 'raft-rs', files: ['src', 'Cargo.toml', 'Cargo.lock', 'build.sh', 'known'], support: { from: 'rust', to: './whitewater' }, build: 'sh build.sh',
-    system: 'libraft-rs.so', sign: 'Cargo.toml', about: 'It tests raft-rs, and needs Rust. Change `src/` for another library.',
+    example: 'raft-rs',
+    files: ['src', 'Cargo.toml', 'Cargo.lock', 'build.sh', 'known'],
+    support: { from: 'rust', to: './whitewater' },
+    build: 'sh build.sh',
+    system: 'libraft-rs.so',
+    sign: 'Cargo.toml',
+    about: 'It tests raft-rs, and needs Rust. Change `src/` for another library.',
     useCheckout: (folder, checkout) => {
       const crate = /^name\s*=\s*"([^"]+)"/m.exec(readFileSync(join(checkout, 'Cargo.toml'), 'utf8'))?.[1] ?? '';
       const [manifest, script] = ['Cargo.toml', 'build.sh'].map((file) => readFileSync(join(folder, file), 'utf8'));
       // The checkout may have any version, and dependencies that the lock file does not know.
       const released = `package = "${crate}", version = "=0.7.0"`;
-      writeFileSync(join(folder, 'Cargo.toml'), manifest?.replace(released, `package = "${crate}", path = ${JSON.stringify(checkout)}`) ?? '');
+      writeFileSync(
+        join(folder, 'Cargo.toml'),
+        manifest?.replace(released, `package = "${crate}", path = ${JSON.stringify(checkout)}`) ?? '',
+      );
       writeFileSync(join(folder, 'build.sh'), script?.replaceAll(' --locked', '') ?? '');
       return `\`Cargo.toml\` uses ${crate} from ${checkout}.`;
     },
   },
   c: {
-    example: 'libraft', files: ['adapter.c', 'build.sh', 'known'], support: { from: 'c', to: '.' }, build: 'sh build.sh', system: 'libraft.so',
-    sign: 'include/raft.h', about: 'It tests libraft, and needs a C compiler and the package `libraft-dev`. Change `adapter.c` for another library.',
+    example: 'libraft',
+    files: ['adapter.c', 'build.sh', 'known'],
+    support: { from: 'c', to: '.' },
+    build: 'sh build.sh',
+    system: 'libraft.so',
+    sign: 'include/raft.h',
+    about:
+      'It tests libraft, and needs a C compiler and the package `libraft-dev`. Change `adapter.c` for another library.',
     useCheckout: (folder, checkout) => {
       const script = readFileSync(join(folder, 'build.sh'), 'utf8');
-      writeFileSync(join(folder, 'build.sh'), script.replace(/^set -e$/m, `set -e\nexport CPATH='${quoted(checkout)}/include' LIBRARY_PATH='${quoted(checkout)}/.libs' LD_RUN_PATH='${quoted(checkout)}/.libs'`));
+      writeFileSync(
+        join(folder, 'build.sh'),
+        script.replace(
+          /^set -e$/m,
+          `set -e\nexport CPATH='${quoted(checkout)}/include' LIBRARY_PATH='${quoted(checkout)}/.libs' LD_RUN_PATH='${quoted(checkout)}/.libs'`,
+        ),
+      );
       return `\`build.sh\` uses the headers and the library in ${checkout}.`;
     },
   },
@@ -88,12 +121,16 @@ export interface InitRequest {
 export function init({ folder, lang, library }: InitRequest, output: Output): ExitCode {
   if (folder === '') throw usageError('init needs the name of a new folder');
   const target = resolve(folder);
-  if (existsSync(target) && !statSync(target).isDirectory()) throw usageError(`${printable(folder)}: this is a file; choose another name`);
-  if (existsSync(target) && readdirSync(target).length > 0) throw usageError(`${printable(folder)}: this folder is not empty; choose another one`);
+  if (existsSync(target) && !statSync(target).isDirectory())
+    throw usageError(`${printable(folder)}: this is a file; choose another name`);
+  if (existsSync(target) && readdirSync(target).length > 0)
+    throw usageError(`${printable(folder)}: this folder is not empty; choose another one`);
   const checkout = library === undefined ? null : resolve(library);
-  if (checkout !== null && !existsSync(checkout)) throw usageError(`--library ${printable(library ?? '')}: there is no such folder`);
+  if (checkout !== null && !existsSync(checkout))
+    throw usageError(`--library ${printable(library ?? '')}: there is no such folder`);
   const skeleton = SKELETONS[lang];
-  if (checkout !== null && !existsSync(join(checkout, skeleton.sign))) throw usageError(`--library ${printable(library ?? '')}: this folder has no ${skeleton.sign}`);
+  if (checkout !== null && !existsSync(join(checkout, skeleton.sign)))
+    throw usageError(`--library ${printable(library ?? '')}: this folder has no ${skeleton.sign}`);
   try {
     create(target, skeleton, checkout);
   } catch (error) {
@@ -102,9 +139,14 @@ export function init({ folder, lang, library }: InitRequest, output: Output): Ex
   }
   const files = readdirSync(target).sort();
   const steps = stepsOf(skeleton, target);
-  output.result({ folder: target, files, steps }, () => [
-    `Created ${printable(shown(target))} with ${files.join(', ')}.`, '', 'Next:', ...steps.map((step) => `    ${step}`),
-  ].join('\n'));
+  output.result({ folder: target, files, steps }, () =>
+    [
+      `Created ${printable(shown(target))} with ${files.join(', ')}.`,
+      '',
+      'Next:',
+      ...steps.map((step) => `    ${step}`),
+    ].join('\n'),
+  );
   return EXIT.passed;
 }
 
@@ -119,7 +161,9 @@ function create(target: string, skeleton: Skeleton, checkout: string | null): vo
   // The examples find these files in this package.
   if (support !== null) {
     const path = relative(join(EXAMPLES, example), join(SDK, support.from)).replaceAll('\\', '/');
-    for (const file of readdirSync(target, { recursive: true, encoding: 'utf8' }).filter((each) => /\.(mod|toml|sh)$/.test(each))) {
+    for (const file of readdirSync(target, { recursive: true, encoding: 'utf8' }).filter((each) =>
+      /\.(mod|toml|sh)$/.test(each),
+    )) {
       const text = readFileSync(join(target, file), 'utf8');
       writeFileSync(join(target, file), text.replaceAll(path, support.to));
     }
@@ -140,7 +184,14 @@ function stepsOf({ build, system }: Skeleton, target: string): readonly string[]
   const folder = shown(target);
   return [
     ...(build === null ? [] : [build.replace('build.sh', shellWord(`${folder}/build.sh`))]),
-    commandLine('campaign', '--system', `${folder}/${system}`, '--seeds', SEEDS, ...(hasKnown(target) ? ['--known', `${folder}/${KNOWN}`] : [])),
+    commandLine(
+      'campaign',
+      '--system',
+      `${folder}/${system}`,
+      '--seeds',
+      SEEDS,
+      ...(hasKnown(target) ? ['--known', `${folder}/${KNOWN}`] : []),
+    ),
   ];
 }
 
@@ -157,18 +208,24 @@ ${build === null ? '' : `Build it:\n\n    ${build}\n\n`}In this folder, run a ca
 
 ${command(`campaign --seeds ${SEEDS}${hasKnown(target) ? ` --known ${KNOWN}` : ''}`)}
 ${command('check-adapter')}
-${hasKnown(target) ? `
+${
+  hasKnown(target)
+    ? `
 This release of the library has bugs. The folder \`${KNOWN}\` has a case for each of them, and \`--known\` leaves them out of the result. \`check-adapter\`
 can report them too.
-` : ''}`;
+`
+    : ''
+}`;
 }
 
 function packageName(checkout: string): string {
   const manifest: unknown = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
-  return typeof manifest === 'object' && manifest !== null && 'name' in manifest ? String(manifest.name) : basename(checkout);
+  return typeof manifest === 'object' && manifest !== null && 'name' in manifest
+    ? String(manifest.name)
+    : basename(checkout);
 }
 
 /** For a text between single quotes in a shell script. */
 function quoted(path: string): string {
-  return path.replaceAll('\'', String.raw`'\''`);
+  return path.replaceAll("'", String.raw`'\''`);
 }

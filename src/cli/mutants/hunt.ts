@@ -23,8 +23,13 @@ export interface HuntRequest {
 export type Hunted = ReadonlyMap<string, SearchEnd>;
 
 /** Some searches are missing if the user interrupted the hunt. */
-export async function hunt(tasks: readonly SearchTask[], source: SystemSource, system: System,
-  request: HuntRequest, output: Output): Promise<Hunted> {
+export async function hunt(
+  tasks: readonly SearchTask[],
+  source: SystemSource,
+  system: System,
+  request: HuntRequest,
+  output: Output,
+): Promise<Hunted> {
   const log = openLog(request);
   const ends = new Map<string, SearchEnd>();
   for (const task of tasks) {

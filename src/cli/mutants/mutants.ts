@@ -4,7 +4,12 @@
  * be resumed.
  */
 import { join } from 'node:path';
-import { checkersOf, type ControlResult, type MutantResult, type MutantsResult } from '../../campaign/results/mutants-result.ts';
+import {
+  checkersOf,
+  type ControlResult,
+  type MutantResult,
+  type MutantsResult,
+} from '../../campaign/results/mutants-result.ts';
 import type { CheckerClass } from '../../facts/checker.ts';
 import { mutantsTests } from '../../report/machine/mutants-tests.ts';
 import { mutantsMarkdown } from '../../report/campaigns/mutants-markdown.ts';
@@ -47,10 +52,16 @@ export async function mutants(request: MutantsRequest, output: Output): Promise<
   const system = await loadSystem(source);
   const result = await resultOf({ request, system }, source, output);
   const error = save(request.out, result, output);
-  output.result(result, () => mutantsText(result, { text: textWidth(), table: tableWidth() }, output.paint), () => mutantsTests(result));
+  output.result(
+    result,
+    () => mutantsText(result, { text: textWidth(), table: tableWidth() }, output.paint),
+    () => mutantsTests(result),
+  );
   if (error !== null) output.warn(error);
   if (result.interrupted) {
-    output.note(`finished searches are saved; to continue, run ${commandLine('mutants', '--resume')} with the same options`);
+    output.note(
+      `finished searches are saved; to continue, run ${commandLine('mutants', '--resume')} with the same options`,
+    );
     return EXIT.interrupted;
   }
   return error === null ? exitCodeOf(result) : EXIT.failure;
@@ -91,21 +102,31 @@ async function resultOf(table: Table, source: SystemSource, output: Output): Pro
   const ends = await hunt(wanted, source, system, request, output);
   const mutantResults = chosen.flatMap((mutant) => mutantResult(mutant, table, ends) ?? []);
   return {
-    system: system.name, programVersion, profile, nodes, stopAt, from,
+    system: system.name,
+    programVersion,
+    profile,
+    nodes,
+    stopAt,
+    from,
     mutants: mutantResults,
     controls: controls.flatMap((control) => controlResult(control, table, ends) ?? []),
     checkers: checkersOf(mutantResults, system.checkers ?? []),
     leftOut: system.leftOut ?? [],
-    seeds: seedsOf(ends), events: [...ends.values()].reduce((sum, { events }) => sum + events, 0),
-    wallSeconds: Math.round(performance.now() - startMs) / 1000, interrupted: ends.size < wanted.length,
+    seeds: seedsOf(ends),
+    events: [...ends.values()].reduce((sum, { events }) => sum + events, 0),
+    wallSeconds: Math.round(performance.now() - startMs) / 1000,
+    interrupted: ends.size < wanted.length,
   };
 }
 
 function checkRequest({ request: { ids, profile }, system }: Table): void {
-  const known = [...system.mutants, ...system.controls ?? []].map(({ id }) => id);
-  for (const id of ids) if (!known.includes(id)) throw unknownName('mutants', id, `mutant or control of ${system.name}`, known);
+  const known = [...system.mutants, ...(system.controls ?? [])].map(({ id }) => id);
+  for (const id of ids)
+    if (!known.includes(id)) throw unknownName('mutants', id, `mutant or control of ${system.name}`, known);
   if (profile !== undefined && profileOf(system, profile).beyondModel === true) {
-    throw usageError(`--profile ${profile} includes faults that ${system.name} does not promise to tolerate, so a violation there proves nothing about a mutant`);
+    throw usageError(
+      `--profile ${profile} includes faults that ${system.name} does not promise to tolerate, so a violation there proves nothing about a mutant`,
+    );
   }
 }
 
@@ -124,16 +145,33 @@ function trialsOf(mutant: Mutant, table: Table): readonly SearchTask[] {
   const { trials, seeds } = searchPlan(mutant.difficulty, table.request);
   const profile = profileFor(mutant, table).name;
   return Array.from({ length: trials }, (_, number): SearchTask => ({
-    id: mutant.id, profile, nodes: nodes ?? null, from: from + number * seeds, seeds, stopAt, until: stopAt, goal: null,
+    id: mutant.id,
+    profile,
+    nodes: nodes ?? null,
+    from: from + number * seeds,
+    seeds,
+    stopAt,
+    until: stopAt,
+    goal: null,
   }));
 }
 
 function trialOf(control: Control, { request, system }: Table): SearchTask {
   const { from, nodes, controlSeeds: seeds } = request;
-  const [stopAt, goal] = control.expect === 'silent' ? ['rule', control.shownBy] as const : ['outcome', null] as const;
+  const [stopAt, goal] =
+    control.expect === 'silent' ? (['rule', control.shownBy] as const) : (['outcome', null] as const);
   // A control always uses its own profile, because others may not cause the behaviour.
   const profile = profileOf(system, control.profile).name;
-  return { id: control.id, profile, nodes: nodes ?? null, from, seeds, stopAt, until: stopAt === 'rule' ? 'any' : stopAt, goal };
+  return {
+    id: control.id,
+    profile,
+    nodes: nodes ?? null,
+    from,
+    seeds,
+    stopAt,
+    until: stopAt === 'rule' ? 'any' : stopAt,
+    goal,
+  };
 }
 
 /** Undefined if the command was interrupted before all trials were finished. */
@@ -147,7 +185,13 @@ function mutantResult(mutant: Mutant, table: Table, ends: Hunted): MutantResult 
   const profile = profileFor(mutant, table).name;
   const [found] = trials.flatMap((trial) => trial[table.request.stopAt] ?? []);
   return {
-    id, area, difficulty, explanation, source, profile, unreachable: unreachable(mutant, table),
+    id,
+    area,
+    difficulty,
+    explanation,
+    source,
+    profile,
+    unreachable: unreachable(mutant, table),
     ...figuresOf(trials, table.request.stopAt),
     seedsPerTrial: tasks[0]?.seeds ?? 0,
     tookEffect: counts.length === 0 || counts.length < own.length ? null : counts.reduce((sum, count) => sum + count),
@@ -166,8 +210,18 @@ function medianSeconds(ends: readonly SearchEnd[]): number | null {
 function replay(id: string, profile: string, seed: number, table: Table): string {
   const { system, nodes, stopAt } = table.request;
   const isDefault = profile === table.system.profiles[0]?.name;
-  return commandLine('replay', ...flag('--system', system), '--break', id, ...flag('--profile', isDefault ? undefined : profile),
-    ...flag('--nodes', nodes), '--seed', seed, '--stop-at', stopAt);
+  return commandLine(
+    'replay',
+    ...flag('--system', system),
+    '--break',
+    id,
+    ...flag('--profile', isDefault ? undefined : profile),
+    ...flag('--nodes', nodes),
+    '--seed',
+    seed,
+    '--stop-at',
+    stopAt,
+  );
 }
 
 function controlResult(control: Control, table: Table, ends: Hunted): ControlResult | undefined {
@@ -177,9 +231,17 @@ function controlResult(control: Control, table: Table, ends: Hunted): ControlRes
   const { id, explanation, source, expect, shownBy } = control;
   const first = expect === 'silent' ? end.first : end.trial.outcome;
   return {
-    id, explanation, source, profile: task.profile, expect, shownBy,
+    id,
+    explanation,
+    source,
+    profile: task.profile,
+    expect,
+    shownBy,
     held: expect === 'silent' ? first === null && end.shown > 0 : first !== null,
-    silent: end.first === null, seeds: end.seeds, shown: expect === 'silent' ? end.shown : null,
-    by: first?.by ?? null, seedsToSpeak: first?.seeds ?? null,
+    silent: end.first === null,
+    seeds: end.seeds,
+    shown: expect === 'silent' ? end.shown : null,
+    by: first?.by ?? null,
+    seedsToSpeak: first?.seeds ?? null,
   };
 }

@@ -71,7 +71,12 @@ export function openSearchLog(file: string, resume: boolean): SearchLog {
   makeFolder(dirname(resolve(file)));
   const known = resume && existsSync(file) ? readEntries(file) : new Map<string, SearchEnd>();
   appendFileSync(file, '');
-  return { known, add: (task, end) => { appendFileSync(file, `${JSON.stringify({ task, end })}\n`); } };
+  return {
+    known,
+    add: (task, end) => {
+      appendFileSync(file, `${JSON.stringify({ task, end })}\n`);
+    },
+  };
 }
 
 /** Reads the existing entries. Only the last line can be invalid, because a crash may have cut it off. */

@@ -17,14 +17,25 @@ export function seedSpec(task: SearchTask, source: SystemSource): SeedSpec {
 }
 
 /** Returns undefined if the user interrupted the search. */
-export async function search(task: SearchTask, source: SystemSource, pool: SeedPool, isStopped: () => boolean,
-  warn: (message: string) => void): Promise<SearchEnd | undefined> {
+export async function search(
+  task: SearchTask,
+  source: SystemSource,
+  pool: SeedPool,
+  isStopped: () => boolean,
+  warn: (message: string) => void,
+): Promise<SearchEnd | undefined> {
   const spec = seedSpec(task, source);
   const size = new BatchSize();
   let isOver = false;
   let end: SearchEnd = {
-    trial: { rule: null, outcome: null, client: null }, first: null, seeds: 0, events: 0, shown: 0,
-    tookEffect: null, seconds: 0, last: null,
+    trial: { rule: null, outcome: null, client: null },
+    first: null,
+    seeds: 0,
+    events: 0,
+    shown: 0,
+    tookEffect: null,
+    seconds: 0,
+    last: null,
   };
   while (end.seeds < task.seeds && !isOver) {
     if (isStopped()) return undefined;
@@ -45,19 +56,24 @@ export async function search(task: SearchTask, source: SystemSource, pool: SeedP
 function withResult(end: SearchEnd, result: SeedResult, goal: string | null): SearchEnd {
   const seeds = end.seeds + 1;
   if (result.type === 'broken') return { ...end, seeds };
-  const { seed, outcome: { violations, goals, tookEffect, digest, events: ran } } = result;
+  const {
+    seed,
+    outcome: { violations, goals, tookEffect, digest, events: ran },
+  } = result;
   const events = end.events + ran;
   const { rule, outcome, client } = end.trial;
   const kill = (violation: Violation | undefined): Kill | null =>
-    (violation === undefined ? null : { seeds, events, seed, by: violation.checker });
+    violation === undefined ? null : { seeds, events, seed, by: violation.checker };
   return {
     trial: {
       rule: rule ?? kill(firstOf(violations, 'rule')),
       outcome: outcome ?? kill(firstOf(violations, 'outcome')),
       client: client ?? kill(firstOf(violations, 'client')),
     },
-    first: end.first ?? kill(violations[0]), seeds, events,
-    shown: end.shown + (goal === null ? 0 : goals[goal] ?? 0),
+    first: end.first ?? kill(violations[0]),
+    seeds,
+    events,
+    shown: end.shown + (goal === null ? 0 : (goals[goal] ?? 0)),
     tookEffect: tookEffect === undefined ? end.tookEffect : (end.tookEffect ?? 0) + tookEffect,
     seconds: end.seconds,
     last: { seed, digest },

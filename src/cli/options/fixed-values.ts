@@ -37,15 +37,21 @@ export function readValues(words: readonly string[] = [], size?: number): GivenV
   for (const each of words.flatMap(readWord)) {
     checkValue(each);
     const name = nameOf(each.path);
-    for (const other of values.keys()) if (`${other}.`.startsWith(`${name}.`) || name.startsWith(`${other}.`)) values.delete(other);
+    for (const other of values.keys())
+      if (`${other}.`.startsWith(`${name}.`) || name.startsWith(`${other}.`)) values.delete(other);
     values.set(name, each);
   }
   const nodes = values.get('nodes')?.value ?? size;
-  if (size !== undefined && nodes !== size) throw usageError(`--nodes ${size} and --set nodes=${printable(shortJson(nodes))} contradict each other; leave one out`);
+  if (size !== undefined && nodes !== size)
+    throw usageError(
+      `--nodes ${size} and --set nodes=${printable(shortJson(nodes))} contradict each other; leave one out`,
+    );
   values.delete('nodes');
   // Sorted, so that the order in which the values were given makes no difference.
   const order = ([name, { path }]: readonly [string, Given]): string => `${path[0] === 'settings' ? 0 : 1}${name}`;
-  const sorted = [...values].sort((a, b) => (order(a) < order(b) ? -1 : 1)).map(([, { path, value }]) => nested(path, value));
+  const sorted = [...values]
+    .sort((a, b) => (order(a) < order(b) ? -1 : 1))
+    .map(([, { path, value }]) => nested(path, value));
   return {
     fixed: sorted.length === 0 ? undefined : sorted.reduce((all, each) => ({ ...all, ...membersOf(merge(all, each)) })),
     nodes: typeof nodes === 'number' ? nodes : undefined,
@@ -57,11 +63,19 @@ function readWord(word: string): readonly Given[] {
   const equals = word.indexOf('=');
   if (equals < 0) {
     const source = `${printable(word)}: `;
-    return leaves([], readFile(word)).map(([path, value]) => ({ path: fromRoot(path, `${source}${path.join('.')}`), value, source }));
+    return leaves([], readFile(word)).map(([path, value]) => ({
+      path: fromRoot(path, `${source}${path.join('.')}`),
+      value,
+      source,
+    }));
   }
   const name = word.slice(0, equals);
   const value = valueOf(name, word.slice(equals + 1));
-  return leaves(name.split('.'), value).map(([path, leaf]) => ({ path: fromRoot(path, `--set ${word}`), value: leaf, source: '--set ' }));
+  return leaves(name.split('.'), value).map(([path, leaf]) => ({
+    path: fromRoot(path, `--set ${word}`),
+    value: leaf,
+    source: '--set ',
+  }));
 }
 
 function readFile(file: string): Json {
@@ -76,17 +90,24 @@ function readFile(file: string): Json {
     throw usageError(`--set ${printable(file)}: ${problem} (${printable(reasonOf(error))})`);
   }
   if (typeof value === 'object' && value !== null && !Array.isArray(value)) {
-    if ('formatVersion' in value) throw usageError(`--set ${printable(file)}: this file is a case; replay runs it, and --set takes single settings`);
+    if ('formatVersion' in value)
+      throw usageError(
+        `--set ${printable(file)}: this file is a case; replay runs it, and --set takes single settings`,
+      );
     return value;
   }
-  throw usageError(`${printable(file)} must hold an object, such as { "preVote": true }; found ${printable(shortJson(value))}`);
+  throw usageError(
+    `${printable(file)} must hold an object, such as { "preVote": true }; found ${printable(shortJson(value))}`,
+  );
 }
 
 /** Converts a path to one from the root of a plan. `given` is the name of the path in messages. */
 function fromRoot(path: readonly string[], given: string): readonly string[] {
   const bad = path.find((name) => name === '' || name === '__proto__');
   if (bad !== undefined) {
-    throw usageError(`${printable(given)}: ${bad === '' ? 'a name is missing' : `${bad} cannot be a name`}; use NAME=VALUE, such as preVote=true`);
+    throw usageError(
+      `${printable(given)}: ${bad === '' ? 'a name is missing' : `${bad} cannot be a name`}; use NAME=VALUE, such as preVote=true`,
+    );
   }
   const [first = '', ...rest] = path;
   if (first === 'plan' && rest.length > 0) return fromRoot(rest, given);
@@ -102,8 +123,13 @@ function checkValue({ path, value, source }: Given): void {
   if (known === undefined) {
     if (planValues.some((each) => each.isOpen && name.startsWith(`${each.path}.`))) return;
     const inside = planValues.filter((each) => each.path.startsWith(`${name}.`)).map((each) => each.path);
-    const problem = inside.length > 0 ? `has several values: ${inside.join(', ')}`
-      : `is not part of a plan; ${suggestion(name, planValues.map((each) => each.path))}`;
+    const problem =
+      inside.length > 0
+        ? `has several values: ${inside.join(', ')}`
+        : `is not part of a plan; ${suggestion(
+            name,
+            planValues.map((each) => each.path),
+          )}`;
     throw usageError(`${source}${printable(name)} ${problem}`);
   }
   if (exact.some((each) => each.accepts(value))) return;
@@ -121,16 +147,25 @@ function nested(path: readonly string[], value: Json): FixedValues {
 const TRIED_SEEDS = 16;
 
 /** Throws if the system does not know a value, or if values contradict each other. */
-export function checkValues(system: System, profile: Profile, swarm: SwarmOptions, sources: ReadonlyMap<string, string>): void {
+export function checkValues(
+  system: System,
+  profile: Profile,
+  swarm: SwarmOptions,
+  sources: ReadonlyMap<string, string>,
+): void {
   const { fixed, ...others } = swarm;
   if (fixed === undefined) return;
   const seeds = Array.from({ length: TRIED_SEEDS }, (_, seed) => seed);
   const plans = seeds.map((seed) => drawPlan(system, profile, seed, others));
   const settings = new Set(plans.flatMap((plan) => Object.keys(membersOf(plan.settings))));
-  const strange = Object.keys(membersOf(fixed['settings'] ?? {})).find((name) => !settings.has(name) && !isOptional(name, fixed, plans[0]?.settings, system));
+  const strange = Object.keys(membersOf(fixed['settings'] ?? {})).find(
+    (name) => !settings.has(name) && !isOptional(name, fixed, plans[0]?.settings, system),
+  );
   if (strange !== undefined) {
     const known = [...settings, ...planValues.map((each) => each.path)];
-    throw usageError(`${sources.get(strange) ?? `--set ${printable(strange)}`}: ${system.name} has no such setting; ${suggestion(strange, known)}`);
+    throw usageError(
+      `${sources.get(strange) ?? `--set ${printable(strange)}`}: ${system.name} has no such setting; ${suggestion(strange, known)}`,
+    );
   }
   for (const seed of seeds) {
     const drawn = drawFixedPlan(system, profile, seed, { ...others, fixed });
@@ -165,7 +200,10 @@ function latencyProblems(system: System, profile: Profile, fixed: FixedValues, s
 }
 
 function refusal(problems: readonly Problem[], sources: ReadonlyMap<string, string>, profile: Profile): CliError {
-  const named = problems.map((problem) => ({ ...problem, path: nameOf(problem.path.replace(/^plan\./, '').split('.')) }));
+  const named = problems.map((problem) => ({
+    ...problem,
+    path: nameOf(problem.path.replace(/^plan\./, '').split('.')),
+  }));
   const ofGiven = named.flatMap((problem) => {
     const source = sources.get(problem.path);
     return source === undefined ? [] : [problemText({ ...problem, path: source })];
@@ -173,5 +211,7 @@ function refusal(problems: readonly Problem[], sources: ReadonlyMap<string, stri
   if (ofGiven.length > 0) return usageError(ofGiven.map(printable).join('\n'));
   const [first] = named;
   const why = first === undefined ? '' : `: ${printable(problemText(first))}`;
-  return usageError(`--set: no run of the profile ${profile.name} is possible with ${[...sources.keys()].map(printable).join(', ')}${why}`);
+  return usageError(
+    `--set: no run of the profile ${profile.name} is possible with ${[...sources.keys()].map(printable).join(', ')}${why}`,
+  );
 }

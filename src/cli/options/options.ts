@@ -21,34 +21,55 @@ export const commonOptions = {
 } as const satisfies Record<string, Options>;
 
 export const systemOption = {
-  'system': { type: 'string', requiresArg: true, describe: 'System under test, which is executed: a name, a module (FILE.js or FILE.ts), a library (FILE.so or FILE.wasm), or "pipe:COMMAND"' },
+  system: {
+    type: 'string',
+    requiresArg: true,
+    describe:
+      'System under test, which is executed: a name, a module (FILE.js or FILE.ts), a library (FILE.so or FILE.wasm), or "pipe:COMMAND"',
+  },
 } as const satisfies Record<string, Options>;
 
 export const jobsOption = {
-  'jobs': { requiresArg: true, coerce: wholeNumber('--jobs', 1, 512), defaultDescription: 'one per core',
-    describe: 'Number of worker threads; it does not change the result' },
+  jobs: {
+    requiresArg: true,
+    coerce: wholeNumber('--jobs', 1, 512),
+    defaultDescription: 'one per core',
+    describe: 'Number of worker threads; it does not change the result',
+  },
 } as const satisfies Record<string, Options>;
 
 /** The options that decide which run a seed stands for. */
 export const seedOptions = {
-  'break': { type: 'string', requiresArg: true, describe: 'Use this mutant: the system with one rule broken on purpose' },
-  'profile': { type: 'string', requiresArg: true, describe: 'Profile that plans are drawn from (docs/profiles.md)' },
-  'nodes': { requiresArg: true, coerce: wholeNumber('--nodes', 1, 15), describe: 'Number of nodes that the cluster starts with' },
-  'set': { requiresArg: true, coerce: eachOf(textOf),
-    describe: 'Fix a setting: preVote=true, network.lossPpm=0, or FILE.json (docs/settings.md)' },
+  break: { type: 'string', requiresArg: true, describe: 'Use this mutant: the system with one rule broken on purpose' },
+  profile: { type: 'string', requiresArg: true, describe: 'Profile that plans are drawn from (docs/profiles.md)' },
+  nodes: {
+    requiresArg: true,
+    coerce: wholeNumber('--nodes', 1, 15),
+    describe: 'Number of nodes that the cluster starts with',
+  },
+  set: {
+    requiresArg: true,
+    coerce: eachOf(textOf),
+    describe: 'Fix a setting: preVote=true, network.lossPpm=0, or FILE.json (docs/settings.md)',
+  },
 } as const satisfies Record<string, Options>;
 
 /** The argument of the commands that work with one case. */
-export const caseArgument = {
-  'case': { type: 'string', describe: 'A case file' },
-} as const satisfies Record<string, PositionalOptions>;
+export const caseArgument = { case: { type: 'string', describe: 'A case file' } } as const satisfies Record<
+  string,
+  PositionalOptions
+>;
 
 /** The options with which these commands take the run of a seed instead. `seed` describes the option `--seed`. */
 export function runOptions(seed: string) {
   return {
-    'seed': { requiresArg: true, coerce: wholeNumber('--seed', 0, 2 ** 53 - 1), describe: seed },
+    seed: { requiresArg: true, coerce: wholeNumber('--seed', 0, 2 ** 53 - 1), describe: seed },
     ...seedOptions,
-    'break': { type: 'string', requiresArg: true, describe: 'Break one rule: run with this mutant, or without any (none)' },
+    break: {
+      type: 'string',
+      requiresArg: true,
+      describe: 'Break one rule: run with this mutant, or without any (none)',
+    },
   } as const satisfies Record<string, Options>;
 }
 
@@ -60,8 +81,12 @@ export const DEFAULT_STOP_AT: StopAt = 'rule';
 export const DEFAULT_OUT = 'reports';
 
 export const stopAtOption = {
-  'stop-at': { requiresArg: true, coerce: oneOf('--stop-at', 'class', STOP_AT),
-    describe: 'Stop each run at the first violation of this class or a more severe one: rule, outcome or client. end: run to the end' },
+  'stop-at': {
+    requiresArg: true,
+    coerce: oneOf('--stop-at', 'class', STOP_AT),
+    describe:
+      'Stop each run at the first violation of this class or a more severe one: rule, outcome or client. end: run to the end',
+  },
 } as const satisfies Record<string, Options>;
 
 export function outputOf(args: CommonArguments): Output {
@@ -70,17 +95,24 @@ export function outputOf(args: CommonArguments): Output {
 
 /** Options for output that other programs read. Only commands that check something have them. */
 export const reporterOptions = {
-  'reporter': { requiresArg: true, coerce: eachOf(oneOf<ReporterName>('--reporter', 'reporter', ['junit', 'json', 'github'])),
-    describe: 'Output format for other programs: junit, github (annotations) or json' },
-  'reporter-file': { requiresArg: true, coerce: eachOf(textOrNone),
-    describe: 'Write the reporter\'s output to this file (-: standard output); with several reporters, one file for each' },
+  'reporter': {
+    requiresArg: true,
+    coerce: eachOf(oneOf<ReporterName>('--reporter', 'reporter', ['junit', 'json', 'github'])),
+    describe: 'Output format for other programs: junit, github (annotations) or json',
+  },
+  'reporter-file': {
+    requiresArg: true,
+    coerce: eachOf(textOrNone),
+    describe:
+      "Write the reporter's output to this file (-: standard output); with several reporters, one file for each",
+  },
 } as const satisfies Record<string, Options>;
 
 type ReporterArguments = InferredOptionTypes<typeof reporterOptions>;
 
 /** Returns the output for a command with reporters. Loads the reporters only if the user requested some. */
 export async function reportingOutputOf(args: CommonArguments & ReporterArguments): Promise<Output> {
-  const { reporter: names = [], 'reporter-file': files = [], json } = args;
+  const { 'reporter': names = [], 'reporter-file': files = [], json } = args;
   if (names.length === 0 && files.length === 0) return outputOf(args);
   if (names.length === 0) throw usageError('--reporter-file needs --reporter: junit, json or github');
   const { reportersOf } = await import('../terminal/reporters.ts');
@@ -89,7 +121,8 @@ export async function reportingOutputOf(args: CommonArguments & ReporterArgument
 
 /** Converts a parser for one value to a parser for an option that can be given several times. */
 function eachOf<Value>(read: (given: unknown) => Value | undefined): (given: unknown) => readonly Value[] {
-  return (given) => (given === undefined ? [] : Array.isArray(given) ? given : [given]).flatMap((each: unknown) => read(each) ?? []);
+  return (given) =>
+    (given === undefined ? [] : Array.isArray(given) ? given : [given]).flatMap((each: unknown) => read(each) ?? []);
 }
 
 function textOrNone(given: unknown): string | undefined {
@@ -121,7 +154,12 @@ export function wholeNumber(option: string, min: number, max: number): Parser<nu
 }
 
 const UNIT_SECONDS: ReadonlyMap<string, number> = new Map([
-  ['ms', 0.001], ['', 1], ['s', 1], ['m', 60], ['h', 3600], ['d', 86_400],
+  ['ms', 0.001],
+  ['', 1],
+  ['s', 1],
+  ['m', 60],
+  ['h', 3600],
+  ['d', 86_400],
 ]);
 
 /**
@@ -133,31 +171,50 @@ export function duration(option: string, mostDays = 30): Parser<number> {
     const parts = /^(\d+(?:\.\d+)?)(ms|s|m|h|d|)$/.exec(text.trim());
     const seconds = Number(parts?.[1]) * (UNIT_SECONDS.get(parts?.[2] ?? '') ?? Number.NaN);
     if (seconds > 0 && seconds <= mostDays * 86_400) return seconds;
-    throw usageError(`${option} must be a time such as 500ms, 60s, 2m or 1h, up to ${mostDays}d; found ${JSON.stringify(text)}`);
+    throw usageError(
+      `${option} must be a time such as 500ms, 60s, 2m or 1h, up to ${mostDays}d; found ${JSON.stringify(text)}`,
+    );
   });
 }
 
 export function checkMutant(system: System, id: string | undefined, option = '--break'): void {
   if (id === undefined || findVariant(system, id) !== undefined) return;
-  throw unknownName(option, id, `mutant of ${system.name}`, variantsOf(system).map((variant) => variant.id));
+  throw unknownName(
+    option,
+    id,
+    `mutant of ${system.name}`,
+    variantsOf(system).map((variant) => variant.id),
+  );
 }
 
 /** Throws if the system has no such checker. Systems that do not list their checkers accept any name. */
 export function checkChecker({ name, checkers }: System, checker: string | undefined): void {
   if (checker === undefined || checkers === undefined || checkers.some((known) => known.name === checker)) return;
-  throw unknownName('--checker', checker, `checker of ${name}`, checkers.map((known) => known.name));
+  throw unknownName(
+    '--checker',
+    checker,
+    `checker of ${name}`,
+    checkers.map((known) => known.name),
+  );
 }
 
 export function profileOf(system: System, name: string | undefined): Profile {
   const profile = findProfile(system, name);
   if (profile !== undefined) return profile;
-  throw unknownName('--profile', name ?? '', `profile of ${system.name}`, system.profiles.map((known) => known.name));
+  throw unknownName(
+    '--profile',
+    name ?? '',
+    `profile of ${system.name}`,
+    system.profiles.map((known) => known.name),
+  );
 }
 
 /** Combines the options that restrict which plans are drawn. */
 export function swarmOptions(mutant: string | undefined, nodes: number | undefined, fixed?: FixedValues): SwarmOptions {
   return {
-    ...(mutant === undefined ? {} : { mutant }), ...(nodes === undefined ? {} : { nodes }), ...(fixed === undefined ? {} : { fixed }),
+    ...(mutant === undefined ? {} : { mutant }),
+    ...(nodes === undefined ? {} : { nodes }),
+    ...(fixed === undefined ? {} : { fixed }),
   };
 }
 
@@ -166,8 +223,7 @@ export function unknownName(option: string, name: string, what: string, known: r
 }
 
 /** Returns a parser for one of several names. */
-export function oneOf<Name extends string>(option: string, what: string,
-  names: readonly Name[]): Parser<Name> {
+export function oneOf<Name extends string>(option: string, what: string, names: readonly Name[]): Parser<Name> {
   return optional((text) => {
     const known = names.find((name) => name === text);
     if (known === undefined) throw unknownName(option, text, what, names);

@@ -46,13 +46,19 @@ export function jsonOf(text: string): Json {
 }
 
 function asJson(value: unknown): Json {
-  if (value === null || typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') return value;
+  if (value === null || typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean')
+    return value;
   if (Array.isArray(value)) return value.map(asJson);
-  return typeof value !== 'object' ? null : Object.fromEntries(Object.entries(value).map(([name, member]) => [name, asJson(member)]));
+  return typeof value !== 'object'
+    ? null
+    : Object.fromEntries(Object.entries(value).map(([name, member]) => [name, asJson(member)]));
 }
 
 /** Returns the single values inside a value. Objects can be nested, or have names that contain dots. */
-export function leaves(path: readonly string[], value: Json): readonly (readonly [path: readonly string[], value: Json])[] {
+export function leaves(
+  path: readonly string[],
+  value: Json,
+): readonly (readonly [path: readonly string[], value: Json])[] {
   const members = typeof value === 'object' && value !== null && !Array.isArray(value) ? Object.entries(value) : [];
   if (members.length === 0) return path.length === 0 ? [] : [[path, value]];
   return members.flatMap(([name, member]) => leaves([...path, ...name.split('.')], member));
@@ -67,6 +73,7 @@ export function nameOf([first = '', ...rest]: readonly string[]): string {
 }
 
 export function membersOf(value: Json): FixedValues {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) ? Object.fromEntries(Object.entries(value)) : {};
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+    ? Object.fromEntries(Object.entries(value))
+    : {};
 }
-

@@ -55,15 +55,34 @@ export async function bisect(request: BisectRequest, output: Output): Promise<Ex
   // Reported after the result, which is still worth printing.
   const svgError = wanted === undefined ? null : tryWrite(wanted, bisectSvg(result));
   const svgFile = wanted === undefined || svgError !== null ? null : shown(wanted);
-  output.result(result, () => bisectText(result, {
-    look: (event) => commandLine('replay', ...words, '--at', event),
-    again: commandLine('bisect', ...words, ...flag('--checker', checker),
-      '--runs', Math.min(MOST_RUNS, 4 * runs), '--points', Math.min(MOST_POINTS, 2 * request.points)),
-    all: commandLine('replay', ...words, '--stop-at', 'end'), verbose: !output.quiet,
-    width: textWidth(), tableWidth: Math.min(WIDEST_TABLE, tableWidth()), svg: svgFile, checker: checker ?? null,
-  }, output.paint));
+  output.result(result, () =>
+    bisectText(
+      result,
+      {
+        look: (event) => commandLine('replay', ...words, '--at', event),
+        again: commandLine(
+          'bisect',
+          ...words,
+          ...flag('--checker', checker),
+          '--runs',
+          Math.min(MOST_RUNS, 4 * runs),
+          '--points',
+          Math.min(MOST_POINTS, 2 * request.points),
+        ),
+        all: commandLine('replay', ...words, '--stop-at', 'end'),
+        verbose: !output.quiet,
+        width: textWidth(),
+        tableWidth: Math.min(WIDEST_TABLE, tableWidth()),
+        svg: svgFile,
+        checker: checker ?? null,
+      },
+      output.paint,
+    ),
+  );
   if (svgError !== null) {
-    output.warn(`${printable(wanted ?? '')}: the plot can't be written (${printable(svgError)}); choose another file with --svg`);
+    output.warn(
+      `${printable(wanted ?? '')}: the plot can't be written (${printable(svgError)}); choose another file with --svg`,
+    );
     return EXIT.failure;
   }
   return result.interrupted ? EXIT.interrupted : EXIT.passed;
@@ -73,8 +92,12 @@ export async function bisect(request: BisectRequest, output: Output): Promise<Ex
  * Runs the continuations of one point after the other, on all workers. Returns the counts so far, and whether
  * the user interrupted it.
  */
-async function countAll({ testCase, violation }: ViolatingRun, source: SystemSource, request: BisectRequest,
-  output: Output): Promise<{ readonly tallies: readonly Tally[]; readonly interrupted: boolean }> {
+async function countAll(
+  { testCase, violation }: ViolatingRun,
+  source: SystemSource,
+  request: BisectRequest,
+  output: Output,
+): Promise<{ readonly tallies: readonly Tally[]; readonly interrupted: boolean }> {
   const { runs, points } = request;
   const plan = new BisectPlan(violation.event, points);
   const size = new BatchSize();
@@ -104,8 +127,11 @@ async function countAll({ testCase, violation }: ViolatingRun, source: SystemSou
 }
 
 /** Combines the counts with descriptions of what happened at these events. */
-function told(tallies: readonly Tally[], words: EventWords,
-  violation: Violation): Pick<BisectResult, 'violation' | 'points' | 'jump' | 'inevitableFrom'> {
+function told(
+  tallies: readonly Tally[],
+  words: EventWords,
+  violation: Violation,
+): Pick<BisectResult, 'violation' | 'points' | 'jump' | 'inevitableFrom'> {
   const msOf = (event: number): number => words.timeOf(event) / 1000;
   const points = tallies.map((tally): BisectPoint => {
     const { event, shown: count, runs } = tally;
@@ -115,12 +141,19 @@ function told(tallies: readonly Tally[], words: EventWords,
   const rise = jumpOf(tallies);
   const inevitable = inevitableFrom(tallies);
   return {
-    violation, points,
-    jump: rise === null ? null : {
-      event: rise.until.event, virtualMs: msOf(rise.until.event), afterEvent: rise.after.event,
-      from: probabilityOf(rise.after), to: probabilityOf(rise.until),
-      text: words.between(rise.after.event, rise.until.event),
-    },
+    violation,
+    points,
+    jump:
+      rise === null
+        ? null
+        : {
+            event: rise.until.event,
+            virtualMs: msOf(rise.until.event),
+            afterEvent: rise.after.event,
+            from: probabilityOf(rise.after),
+            to: probabilityOf(rise.until),
+            text: words.between(rise.after.event, rise.until.event),
+          },
     inevitableFrom: inevitable === null ? null : { event: inevitable.event, virtualMs: msOf(inevitable.event) },
   };
 }

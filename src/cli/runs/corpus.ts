@@ -17,7 +17,11 @@ import { trapped } from '../../loading/trap.ts';
 export function replayCorpus(folder: string, systems: readonly System[], output: Output): ExitCode {
   const read = casesIn(folder).map((file) => readCase(file, systems));
   const result = runCorpus(read);
-  output.result(result, () => corpusText(result, output.paint), () => corpusTests(result, shown(folder)));
+  output.result(
+    result,
+    () => corpusText(result, output.paint),
+    () => corpusTests(result, shown(folder)),
+  );
   return result.different === 0 ? EXIT.passed : EXIT.violation;
 }
 
@@ -28,10 +32,14 @@ export function runCorpus(read: readonly ReadCase[]): CorpusResult {
     const expectation = compare(testCase, outcome);
     const { verdict, violations, digest } = outcome;
     return {
-      file: shown(file), verdict,
-      found: violations[0]?.signature ?? null, expected: expectation?.signature ?? null,
+      file: shown(file),
+      verdict,
+      found: violations[0]?.signature ?? null,
+      expected: expectation?.signature ?? null,
       asExpected: expectation === null ? verdict === 'passed' : expectation.shown,
-      digest, sameDigest: expectation?.sameDigest ?? null, replay: commandLine('replay', shown(file)),
+      digest,
+      sameDigest: expectation?.sameDigest ?? null,
+      replay: commandLine('replay', shown(file)),
     };
   });
   const asExpected = cases.filter((entry) => entry.asExpected).length;

@@ -46,9 +46,13 @@ export async function demo(out: string, open: boolean, output: Output): Promise<
   });
   const { paint } = output;
   const width = textWidth();
-  const tell = (lines: readonly string[]): void => { output.result(null, () => `${lines.join('\n')}\n`); };
+  const tell = (lines: readonly string[]): void => {
+    output.result(null, () => `${lines.join('\n')}\n`);
+  };
   tell(demoIntroduction(present(findVariant(raftSystem, MUTANT), 'the demo removes a known rule'), width, paint));
-  const { found, seed } = findFailure((each, outcome, harm) => { tell(demoSeed(each, outcome, harm, width, paint)); });
+  const { found, seed } = findFailure((each, outcome, harm) => {
+    tell(demoSeed(each, outcome, harm, width, paint));
+  });
 
   const shrunk = shrinkCase(found, raftSystem, MOST_ATTEMPTS);
   const { case: testCase, violation } = shrunk;
@@ -59,24 +63,35 @@ export async function demo(out: string, open: boolean, output: Output): Promise<
   tell(demoStory(story.slice(-MOST_STEPS), violation, survives(testCase), width, paint));
 
   const file = `${out}/demo.json`;
-  writing(out, () => { writeWhole(file, formatCase(testCase)); });
+  writing(out, () => {
+    writeWhole(file, formatCase(testCase));
+  });
   const subject = { testCase, system: raftSystem, words: [file], overridden: false };
   const page = writePage(`${out}/demo.html`, subject, testCase.expect.digest);
-  const isOpen = open && await openInBrowser(page);
+  const isOpen = open && (await openInBrowser(page));
   tell([`Step through the run in a browser: ${paint.command(page)}${isOpen ? ' (it opens now)' : ''}`, '']);
-  tell(adviceLines([
-    [commandLine('replay', file, '--trace'), 'Replay the run and print every event'],
-    [commandLine('campaign', '--break', MUTANT, '--stop-at', 'outcome', '--seeds', seed + 1),
-      'Let a campaign find the same failure'],
-    [commandLine('campaign', '--seeds', 500), 'Test the correct Raft with 500 seeds'],
-  ], width, paint));
+  tell(
+    adviceLines(
+      [
+        [commandLine('replay', file, '--trace'), 'Replay the run and print every event'],
+        [
+          commandLine('campaign', '--break', MUTANT, '--stop-at', 'outcome', '--seeds', seed + 1),
+          'Let a campaign find the same failure',
+        ],
+        [commandLine('campaign', '--seeds', 500), 'Test the correct Raft with 500 seeds'],
+      ],
+      width,
+      paint,
+    ),
+  );
   return EXIT.passed;
 }
 
 /** Runs seeds in order until one has a violation of the class `outcome` or `client`. */
-function findFailure(
-  tell: (seed: number, outcome: Outcome, harm: Violation | undefined) => void,
-): { readonly found: ViolatingRun; readonly seed: number } {
+function findFailure(tell: (seed: number, outcome: Outcome, harm: Violation | undefined) => void): {
+  readonly found: ViolatingRun;
+  readonly seed: number;
+} {
   const profile = profileOf(raftSystem, PROFILE);
   for (let seed = 0; seed < MOST_SEEDS; seed++) {
     const testCase = drawCase(raftSystem, profile, seed, 'outcome', { mutant: MUTANT });
@@ -98,7 +113,9 @@ function writing(out: string, write: () => void): void {
   try {
     write();
   } catch (error) {
-    throw failure(`${printable(shown(out))}: the demo cannot write to this folder (${printable(reasonOf(error))}); choose another one with --out DIR`);
+    throw failure(
+      `${printable(shown(out))}: the demo cannot write to this folder (${printable(reasonOf(error))}); choose another one with --out DIR`,
+    );
   }
 }
 

@@ -33,14 +33,29 @@ export async function explain(request: ExplainRequest, output: Output): Promise<
   const { violation, steps } = result;
   // The suggested timeline ends at the same violation.
   const stop = violation === null ? [] : ['--stop-at', request.checker === undefined ? violation.class : 'end'];
-  output.result(result, () => explainText(result, {
-    subject: printable(`${subjectName(system, request.system)}${mutant === undefined ? '' : `, broken by ${mutant},`}`),
-    checker: request.checker,
-    more: commandLine('explain', ...words, ...flag('--checker', request.checker), '--steps', 2 * Math.max(30, steps.length)),
-    nodes: commandLine('replay', ...words, ...stop, '--at', violation?.event ?? 0),
-    timeline: commandLine('replay', ...words, ...stop, '--trace'),
-    verbose: !output.quiet, width: textWidth(),
-  }, output.paint));
+  output.result(result, () =>
+    explainText(
+      result,
+      {
+        subject: printable(
+          `${subjectName(system, request.system)}${mutant === undefined ? '' : `, broken by ${mutant},`}`,
+        ),
+        checker: request.checker,
+        more: commandLine(
+          'explain',
+          ...words,
+          ...flag('--checker', request.checker),
+          '--steps',
+          2 * Math.max(30, steps.length),
+        ),
+        nodes: commandLine('replay', ...words, ...stop, '--at', violation?.event ?? 0),
+        timeline: commandLine('replay', ...words, ...stop, '--trace'),
+        verbose: !output.quiet,
+        width: textWidth(),
+      },
+      output.paint,
+    ),
+  );
   return EXIT.passed;
 }
 
@@ -57,8 +72,11 @@ function resultOf({ testCase, system }: Subject, { checker, steps }: ExplainRequ
   const story = storyOf(explanation, system.narrate, operatorClient);
   const summary = story.length > MOST_SUMMARIZED ? summaryOf(explanation, system.narrate, operatorClient) : undefined;
   return {
-    violation, events, steps: story, omitted: slice.omitted + forgotten,
-    ...(summary === undefined ? {} : { summary }), ...(states.length === 0 ? {} : { states }),
+    violation,
+    events,
+    steps: story,
+    omitted: slice.omitted + forgotten,
+    ...(summary === undefined ? {} : { summary }),
+    ...(states.length === 0 ? {} : { states }),
   };
 }
-

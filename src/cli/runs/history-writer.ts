@@ -13,8 +13,10 @@ import { tryWrite } from '../../io/whole-file.ts';
 
 /** Checks the options before the run. `caseFile` is the file of the case, if there is one. */
 export function checkHistoryFile(file: string, caseFile: string | undefined, system: System): void {
-  if (system.watchClients === undefined) throw usageError(`--history: the system ${system.name} does not record client histories`);
-  if (caseFile !== undefined && pathOf(file) === pathOf(caseFile)) throw usageError(`--history ${printable(file)}: this is the file of the case; choose another one`);
+  if (system.watchClients === undefined)
+    throw usageError(`--history: the system ${system.name} does not record client histories`);
+  if (caseFile !== undefined && pathOf(file) === pathOf(caseFile))
+    throw usageError(`--history ${printable(file)}: this is the file of the case; choose another one`);
 }
 
 /** Returns a watcher for the run, and a function that writes the file after it. */
@@ -30,7 +32,9 @@ export function historyWriter(file: string, system: System) {
       const { history, staleReads } = inLanes(present(clients, 'a history is written after the run').view());
       const problem = tryWrite(file, historyLines(history, 'kv'));
       if (problem !== null) {
-        throw failure(`${printable(file)}: cannot write the history (${printable(problem)}); choose another file with --history`);
+        throw failure(
+          `${printable(file)}: cannot write the history (${printable(problem)}); choose another file with --history`,
+        );
       }
       return { file: shown(file), operations: history.operations.length, staleReads };
     },

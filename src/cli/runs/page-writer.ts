@@ -7,7 +7,7 @@ import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { printable } from '../../base/printable.ts';
-import {  } from '../../io/package-files.ts';
+import {} from '../../io/package-files.ts';
 import { packagePath } from '../../io/package-files.ts';
 import { packRecording } from '../../report/recording/pack.ts';
 import { recordRun } from '../../report/recording/record-run.ts';
@@ -34,11 +34,21 @@ export interface PageRequest {
 /** Throws if the page cannot be written to this file. Called before the run. */
 export function checkPageFile(file: string, { case: path, force }: PageRequest): void {
   const folder = dirname(resolve(file));
-  if (!existsSync(folder)) throw usageError(`--html ${printable(file)}: the folder ${printable(shown(folder))} does not exist. Create it, or choose another file.`);
+  if (!existsSync(folder))
+    throw usageError(
+      `--html ${printable(file)}: the folder ${printable(shown(folder))} does not exist. Create it, or choose another file.`,
+    );
   if (!existsSync(file)) return;
-  if (statSync(file).isDirectory()) throw usageError(`--html ${printable(file)}: this is a folder. Name a file, such as ${printable(file.replace(/\/+$/, ''))}/run.html`);
-  if (path !== undefined && realpathSync(path) === realpathSync(file)) throw usageError(`--html ${printable(file)}: this is the file of the case. Choose another file for the page.`);
-  if (!force) throw usageError(`--html ${printable(file)}: this file already exists. Choose another one, or use --force to overwrite it.`);
+  if (statSync(file).isDirectory())
+    throw usageError(
+      `--html ${printable(file)}: this is a folder. Name a file, such as ${printable(file.replace(/\/+$/, ''))}/run.html`,
+    );
+  if (path !== undefined && realpathSync(path) === realpathSync(file))
+    throw usageError(`--html ${printable(file)}: this is the file of the case. Choose another file for the page.`);
+  if (!force)
+    throw usageError(
+      `--html ${printable(file)}: this file already exists. Choose another one, or use --force to overwrite it.`,
+    );
 }
 
 /**
@@ -47,22 +57,34 @@ export function checkPageFile(file: string, { case: path, force }: PageRequest):
  */
 export function writePage(file: string, { testCase, system, words }: Subject, digest: string): string {
   const problem = tryWrite(file, pageOf({ testCase, system, words }, digest));
-  if (problem !== null) throw failure(`${printable(file)}: the page cannot be written (${printable(problem)}). Choose another file.`);
+  if (problem !== null)
+    throw failure(`${printable(file)}: the page cannot be written (${printable(problem)}). Choose another file.`);
   return shown(file);
 }
 
 /** Writes the page of a run that can't be repeated, and was recorded when it happened. */
 export function writeRecording(file: string, testCase: Case, recording: string, digest: string): void {
-  const problem = tryWrite(file, runPage(template(), { case: null, recording, command: '', digest }, runTitle(testCase)));
+  const problem = tryWrite(
+    file,
+    runPage(template(), { case: null, recording, command: '', digest }, runTitle(testCase)),
+  );
   if (problem !== null) throw failure(`${printable(shown(file))}: the page cannot be written (${printable(problem)})`);
 }
 
 /** Returns the page as HTML. */
-export function pageOf({ testCase, system, words }: Pick<Subject, 'testCase' | 'system' | 'words'>, digest: string): string {
+export function pageOf(
+  { testCase, system, words }: Pick<Subject, 'testCase' | 'system' | 'words'>,
+  digest: string,
+): string {
   const command = commandLine('replay', ...words);
-  if (findSystem(system.name) === system) return runPage(template(), { case: testCase, recording: null, command, digest }, runTitle(testCase));
+  if (findSystem(system.name) === system)
+    return runPage(template(), { case: testCase, recording: null, command, digest }, runTitle(testCase));
   const view = trapped(() => recordRun(testCase, system));
-  return runPage(template(), { case: null, recording: packedRun(view), ...ownCode(system, words, view.violations), command, digest }, runTitle(testCase));
+  return runPage(
+    template(),
+    { case: null, recording: packedRun(view), ...ownCode(system, words, view.violations), command, digest },
+    runTitle(testCase),
+  );
 }
 
 export function packedRun(view: RunView): string {
@@ -73,6 +95,8 @@ function template(): string {
   try {
     return readFileSync(TEMPLATE, 'utf8');
   } catch (error) {
-    throw failure(`${TEMPLATE}: the template of the page cannot be read (${printable(reasonOf(error))}). \`npm run build\` creates it.`);
+    throw failure(
+      `${TEMPLATE}: the template of the page cannot be read (${printable(reasonOf(error))}). \`npm run build\` creates it.`,
+    );
   }
 }

@@ -57,11 +57,24 @@ export async function replay(request: ReplayRequest, output: Output): Promise<Ex
     return html === undefined ? observed : { ...observed, page: writePage(html, subject, observed.digest) };
   });
   const command = commandLine('replay', ...subject.words);
-  const file = request.seed === undefined ? request.case ?? null : null;
-  output.result(result, () => replayText({ ...result, system: subjectName(subject.system, request.system) }, {
-    command, judge: commandLine('check-history', request.history, '--model', 'kv'),
-    verbose: !output.quiet, width: textWidth(), node: request.node ?? null, isOwnSystem: systemSource(request.system).type !== 'name',
-  }, output.paint), () => replayTests(result, command, file));
+  const file = request.seed === undefined ? (request.case ?? null) : null;
+  output.result(
+    result,
+    () =>
+      replayText(
+        { ...result, system: subjectName(subject.system, request.system) },
+        {
+          command,
+          judge: commandLine('check-history', request.history, '--model', 'kv'),
+          verbose: !output.quiet,
+          width: textWidth(),
+          node: request.node ?? null,
+          isOwnSystem: systemSource(request.system).type !== 'name',
+        },
+        output.paint,
+      ),
+    () => replayTests(result, command, file),
+  );
   if (result.deterministic === false) return EXIT.nondeterminism;
   if (result.verdict === 'violated') return EXIT.violation;
   return result.verdict === 'unknown' ? EXIT.unknown : EXIT.passed;
@@ -75,8 +88,10 @@ function observe(subject: Subject, request: ReplayRequest, output: Output): Repl
   const states = at === undefined ? null : new StateAt(at, testCase.plan.nodes, system.narrate);
   const history = request.history === undefined ? null : historyWriter(request.history, system);
   const watchers = [trace, states, history].flatMap((watcher) => (watcher === null ? [] : [watcher.watch]));
-  const outcome = verification !== null && watchers.length === 0 ? verification.outcome
-    : trapped(() => run(testCase, system, watchers));
+  const outcome =
+    verification !== null && watchers.length === 0
+      ? verification.outcome
+      : trapped(() => run(testCase, system, watchers));
   if (at !== undefined && at > outcome.events) {
     throw usageError(`--at ${at}: the run has only ${outcome.events} events`);
   }
@@ -85,8 +100,15 @@ function observe(subject: Subject, request: ReplayRequest, output: Output): Repl
   const look = { ...lookOf(output), ...(operator === undefined ? {} : { operator: clients + 1 }) };
   const firstDifference = verification?.firstDifference ?? null;
   return {
-    verdict, violation: violations[0] ?? null, digest, events, virtualSeconds: virtualUs / 1_000_000,
-    violations, unknown, system: system.name, mutant: testCase.plan.mutant ?? null,
+    verdict,
+    violation: violations[0] ?? null,
+    digest,
+    events,
+    virtualSeconds: virtualUs / 1_000_000,
+    violations,
+    unknown,
+    system: system.name,
+    mutant: testCase.plan.mutant ?? null,
     expectation: overridden ? null : compare(testCase, outcome),
     programVersion: { case: testCase.programVersion, here: programVersion },
     ...(verification === null ? {} : { deterministic: verification.deterministic, firstDifference }),
@@ -97,11 +119,18 @@ function observe(subject: Subject, request: ReplayRequest, output: Output): Repl
 }
 
 function refuseBesideFolder(request: ReplayRequest): void {
-  const given = [['--verify', request.verify], ['--trace', request.trace], ['--at', request.at !== undefined],
-    ['--break', request.break !== undefined], ['--stop-at', request.stopAt !== undefined],
-    ['--history', request.history !== undefined], ['--html', request.html !== undefined]] as const;
+  const given = [
+    ['--verify', request.verify],
+    ['--trace', request.trace],
+    ['--at', request.at !== undefined],
+    ['--break', request.break !== undefined],
+    ['--stop-at', request.stopAt !== undefined],
+    ['--history', request.history !== undefined],
+    ['--html', request.html !== undefined],
+  ] as const;
   const wrong = given.find(([, isGiven]) => isGiven);
-  if (wrong !== undefined) throw usageError(`${wrong[0]} needs a single case; ${printable(request.case ?? '')} is a folder`);
+  if (wrong !== undefined)
+    throw usageError(`${wrong[0]} needs a single case; ${printable(request.case ?? '')} is a folder`);
 }
 
 function checkNode(node: number, { plan }: Case): void {

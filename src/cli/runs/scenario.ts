@@ -31,8 +31,12 @@ export interface ScenarioRequest {
 
 export async function listScenarios(output: Output): Promise<ExitCode> {
   const scenarios = await Promise.all(builtInNames().map(loadBuiltIn));
-  const list = scenarios.map(({ name, scenario: { title, source, brokenBy = {} } }) =>
-    ({ name, title, source, brokenBy: Object.keys(brokenBy) }));
+  const list = scenarios.map(({ name, scenario: { title, source, brokenBy = {} } }) => ({
+    name,
+    title,
+    source,
+    brokenBy: Object.keys(brokenBy),
+  }));
   output.result(list, () => scenarioListText(list, commandLine('scenario', 'run'), output.paint));
   return EXIT.passed;
 }
@@ -40,11 +44,13 @@ export async function listScenarios(output: Output): Promise<ExitCode> {
 export async function runScenarios(request: ScenarioRequest, output: Output): Promise<ExitCode> {
   const { which, mutant } = request;
   if (which.length === 0) {
-    throw usageError(`scenario run needs the name of a built-in scenario or the path of your own; the built-in ones are:\n  ${builtInNames().join('\n  ')}`);
+    throw usageError(
+      `scenario run needs the name of a built-in scenario or the path of your own; the built-in ones are:\n  ${builtInNames().join('\n  ')}`,
+    );
   }
   checkMutant(raftSystem, mutant);
   const scenarios = [];
-  for (const each of which) scenarios.push({ given: each, ...await loadScenario(each) });
+  for (const each of which) scenarios.push({ given: each, ...(await loadScenario(each)) });
   const played = scenarios.map(({ given, name, scenario }) => {
     const options = { name, ...(mutant === undefined ? {} : { mutant }) };
     const result = runUserCode(given, () => trapped(() => playScenario(scenario, options)));
@@ -53,18 +59,35 @@ export async function runScenarios(request: ScenarioRequest, output: Output): Pr
     return { result, cases, error, traces, given, brokenBy: Object.keys(scenario.brokenBy ?? {}) };
   });
   const documents = played.map(({ result, cases }) => documentOf(result, cases));
-  output.result(documents.length === 1 ? documents[0] : documents, () => played
-    .map(({ result, cases, traces, given, brokenBy }) => scenarioText(result, {
-      verbose: !output.quiet,
-      width: textWidth(),
-      cases,
-      traces,
-      brokenBy: brokenBy.map((id) => commandLine('scenario', 'run', given, '--break', id)),
-      replay: (file) => commandLine('replay', shown(file), '--trace'),
-      save: request.caseFile === undefined ? saveLine(given, result) : undefined,
-    }, output.paint)).join('\n\n'), () => scenarioTests(played.map(({ result, given }) => ({
-    result, file: existsSync(given) ? given : null, command: commandLine('scenario', 'run', given, ...flag('--break', mutant)),
-  }))));
+  output.result(
+    documents.length === 1 ? documents[0] : documents,
+    () =>
+      played
+        .map(({ result, cases, traces, given, brokenBy }) =>
+          scenarioText(
+            result,
+            {
+              verbose: !output.quiet,
+              width: textWidth(),
+              cases,
+              traces,
+              brokenBy: brokenBy.map((id) => commandLine('scenario', 'run', given, '--break', id)),
+              replay: (file) => commandLine('replay', shown(file), '--trace'),
+              save: request.caseFile === undefined ? saveLine(given, result) : undefined,
+            },
+            output.paint,
+          ),
+        )
+        .join('\n\n'),
+    () =>
+      scenarioTests(
+        played.map(({ result, given }) => ({
+          result,
+          file: existsSync(given) ? given : null,
+          command: commandLine('scenario', 'run', given, ...flag('--break', mutant)),
+        })),
+      ),
+  );
   const errors = played.map(({ error }) => error).filter((error) => error !== null);
   for (const error of errors) output.warn(error);
   if (errors.length > 0) return EXIT.failure;
@@ -74,16 +97,33 @@ export async function runScenarios(request: ScenarioRequest, output: Output): Pr
 /** Returns the command that repeats the scenario and saves its cases. Undefined if it has no clusters. */
 function saveLine(given: string, { name, mutant, clusters }: ScenarioResult): string | undefined {
   if (clusters.length === 0) return undefined;
-  return commandLine('scenario', 'run', given, ...flag('--break', mutant ?? undefined), '--case', `${DEFAULT_OUT}/${name}.json`);
+  return commandLine(
+    'scenario',
+    'run',
+    given,
+    ...flag('--break', mutant ?? undefined),
+    '--case',
+    `${DEFAULT_OUT}/${name}.json`,
+  );
 }
 
 /** Returns the document for `--json`, without the cases, because they are very long. */
 function documentOf(result: ScenarioResult, cases: readonly string[]): object {
   const { name, title, source, mutant, passed, checks, violations, clusters, digest } = result;
   const overwritten = clusters.flatMap((cluster) =>
-    cluster.overwritten.map((entry) => ({ cluster: cluster.name, ...entry })));
+    cluster.overwritten.map((entry) => ({ cluster: cluster.name, ...entry })),
+  );
   return {
-    name, title, source, mutant, passed, checks, violations, overwritten, digest, cases,
+    name,
+    title,
+    source,
+    mutant,
+    passed,
+    checks,
+    violations,
+    overwritten,
+    digest,
+    cases,
     clusters: clusters.map((each, i) => ({ name: each.name, digest: each.digest, case: cases[i] ?? null })),
   };
 }
@@ -92,8 +132,11 @@ function documentOf(result: ScenarioResult, cases: readonly string[]): object {
  * Saves one case for each cluster, if requested. If there are several, their names are added: `FILE-d.json`.
  * Returns errors, because they do not change the scenario's result.
  */
-function saved(file: string | undefined, { name, clusters }: ScenarioResult,
-  ofMany: boolean): { readonly cases: readonly string[]; readonly error: string | null } {
+function saved(
+  file: string | undefined,
+  { name, clusters }: ScenarioResult,
+  ofMany: boolean,
+): { readonly cases: readonly string[]; readonly error: string | null } {
   if (file === undefined) return { cases: [], error: null };
   const extension = extname(file) === '' ? '.json' : extname(file);
   const stem = basename(file, extname(file));

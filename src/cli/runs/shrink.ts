@@ -60,12 +60,29 @@ export async function shrink(request: ShrinkRequest, output: Output): Promise<Ex
     result = runUserCode(userCode, () => trapped(() => shrunkResult(found, shrinking.shrinker, system)));
     files = runUserCode(userCode, () => trapped(() => write(result, found, system, out, request.scenario)));
   }
-  output.result({ ...result, files }, () => shrinkText(result, {
-    system, name: subjectName(system, request.system), mutant: testCase.plan.mutant ?? null, checker: request.checker ?? null,
-    files: [files.case, files.scenario].filter((file) => file !== null),
-    longer: commandLine('shrink', ...words, ...flag('--checker', request.checker), '--attempts', 10 * request.attempts),
-    next: nextCommands(files, request, testCase.plan.mutant), verbose: !output.quiet, width: textWidth(),
-  }, output.paint));
+  output.result({ ...result, files }, () =>
+    shrinkText(
+      result,
+      {
+        system,
+        name: subjectName(system, request.system),
+        mutant: testCase.plan.mutant ?? null,
+        checker: request.checker ?? null,
+        files: [files.case, files.scenario].filter((file) => file !== null),
+        longer: commandLine(
+          'shrink',
+          ...words,
+          ...flag('--checker', request.checker),
+          '--attempts',
+          10 * request.attempts,
+        ),
+        next: nextCommands(files, request, testCase.plan.mutant),
+        verbose: !output.quiet,
+        width: textWidth(),
+      },
+      output.paint,
+    ),
+  );
   if (files.problem !== null) output.warn(files.problem);
   if (interrupted) return EXIT.interrupted;
   return files.problem === null ? EXIT.passed : EXIT.failure;
@@ -74,10 +91,18 @@ export async function shrink(request: ShrinkRequest, output: Output): Promise<Ex
 function nextCommands({ case: file, scenario }: Files, { system }: ShrinkRequest, mutant: string | undefined): Advice {
   if (file === null) return [];
   const named = [file, ...flag('--system', system)];
-  const scripts: Advice = scenario === null ? [] : [
-    [commandLine('scenario', 'run', scenario, ...flag('--break', mutant)), 'Run the scenario with the mutant: it fails'],
-    ...(mutant === undefined ? [] : [[commandLine('scenario', 'run', scenario), 'Run the scenario without the mutant: it passes'] as const]),
-  ];
+  const scripts: Advice =
+    scenario === null
+      ? []
+      : [
+          [
+            commandLine('scenario', 'run', scenario, ...flag('--break', mutant)),
+            'Run the scenario with the mutant: it fails',
+          ],
+          ...(mutant === undefined
+            ? []
+            : [[commandLine('scenario', 'run', scenario), 'Run the scenario without the mutant: it passes'] as const]),
+        ];
   return [
     [commandLine('explain', ...named), 'Explain the violation step by step'],
     [commandLine('replay', ...named, '--trace'), 'Print all events of the run'],
@@ -98,37 +123,59 @@ async function drive(shrinking: Shrinking, { jobs, seconds }: ShrinkRequest, out
 }
 
 /** Returns a file next to the case. For a seed, it is in the folder of campaigns. */
-function defaultFile(
-  { case: path, profile, nodes, seed, system: given }: ShrinkRequest, testCase: Case,
-): string {
+function defaultFile({ case: path, profile, nodes, seed, system: given }: ShrinkRequest, testCase: Case): string {
   if (path !== undefined) return shrunkName(path);
-  const { plan: { system, mutant }, stopAt } = testCase;
-  const name = caseFileName({ system, mutant, program: programFileOf(given), stopAt, profile: profile ?? 'default', nodes, seed: seed ?? 0 });
+  const {
+    plan: { system, mutant },
+    stopAt,
+  } = testCase;
+  const name = caseFileName({
+    system,
+    mutant,
+    program: programFileOf(given),
+    stopAt,
+    profile: profile ?? 'default',
+    nodes,
+    seed: seed ?? 0,
+  });
   return `${DEFAULT_OUT}/${shrunkName(name)}`;
 }
 
 /** Checks the output files before anything is run. */
 function checkFiles({ out, scenario, force }: ShrinkRequest, file: string): void {
   if (scenario !== undefined && !/\.[cm]?ts$/.test(scenario)) {
-    throw usageError(`--scenario ${printable(scenario)}: must be a TypeScript file, such as ${printable(basename(scenario).replace(/\.\w+$/, ''))}.ts`);
+    throw usageError(
+      `--scenario ${printable(scenario)}: must be a TypeScript file, such as ${printable(basename(scenario).replace(/\.\w+$/, ''))}.ts`,
+    );
   }
   if (scenario !== undefined && resolve(scenario) === resolve(file)) {
     throw usageError(`--scenario ${printable(scenario)}: must not be the file of the case`);
   }
   for (const each of [file, scenario]) {
-    if (each !== undefined && existsSync(each) && kindOfPath(each) === 'folder') throw usageError(`${printable(each)}: is a folder; give a file`);
+    if (each !== undefined && existsSync(each) && kindOfPath(each) === 'folder')
+      throw usageError(`${printable(each)}: is a folder; give a file`);
   }
   if (force) return;
-  const taken = [[out === undefined ? '' : '--out ', file], ['--scenario ', scenario]] as const;
+  const taken = [
+    [out === undefined ? '' : '--out ', file],
+    ['--scenario ', scenario],
+  ] as const;
   for (const [option, each] of taken) {
     if (each === undefined || !existsSync(each)) continue;
-    if (option === '') throw usageError(`${printable(each)} already exists: this case has been shrunk. To shrink it again, add --force, or --out FILE for another file`);
+    if (option === '')
+      throw usageError(
+        `${printable(each)} already exists: this case has been shrunk. To shrink it again, add --force, or --out FILE for another file`,
+      );
     throw usageError(`${option}${printable(each)}: already exists; give another file, or --force to overwrite it`);
   }
 }
 
 function write(
-  result: ShrinkResult, found: ViolatingRun, system: System, out: string, script: string | undefined,
+  result: ShrinkResult,
+  found: ViolatingRun,
+  system: System,
+  out: string,
+  script: string | undefined,
 ): Files {
   if (result.case === null) return NO_FILES;
   const lost = writeFile(out, formatCase(result.case), '--out');
@@ -136,7 +183,8 @@ function write(
   if (script === undefined) return written;
   const name = basename(script).replace(/\.[cm]?ts$/, '');
   const source = scenarioSource(result.case, system, result.violation ?? found.violation, { name });
-  if (!source.ok) return { ...written, problem: lost ?? `--scenario: no script was written: ${printable(source.reason)}` };
+  if (!source.ok)
+    return { ...written, problem: lost ?? `--scenario: no script was written: ${printable(source.reason)}` };
   const unwritten = writeFile(script, source.text, '--scenario');
   return unwritten === null ? { ...written, scenario: shown(script) } : { ...written, problem: lost ?? unwritten };
 }
@@ -144,5 +192,7 @@ function write(
 /** Returns an error message, or null on success. Does not throw, because the result is still printed. */
 function writeFile(file: string, text: string, option: string): string | null {
   const problem = tryWrite(file, text);
-  return problem === null ? null : `${printable(file)}: can't be written (${printable(problem)}); choose another file with ${option}`;
+  return problem === null
+    ? null
+    : `${printable(file)}: can't be written (${printable(problem)}); choose another file with ${option}`;
 }

@@ -59,14 +59,13 @@ export function subjectOf(request: SubjectRequest, loaded: System, command: stri
  * Loads the system that `--system` names, and determines the run. `source` says where worker threads find the
  * system of this run.
  */
-export async function loadSubject(request: SubjectRequest & { readonly checker: string | undefined },
-  command: string) {
+export async function loadSubject(request: SubjectRequest & { readonly checker: string | undefined }, command: string) {
   const source = systemSource(request.system);
   const loaded = await loadSystem(source);
   const subject = subjectOf(request, loaded, command);
   const { system } = subject;
   checkChecker(system, request.checker);
-  return { ...subject, source: system === loaded ? source : { type: 'name', name: system.name } as const };
+  return { ...subject, source: system === loaded ? source : ({ type: 'name', name: system.name } as const) };
 }
 
 function subjectOfSeed(seed: number, request: SubjectRequest, system: System): Subject {
@@ -78,27 +77,46 @@ function subjectOfSeed(seed: number, request: SubjectRequest, system: System): S
   const options = swarmOptions(mutant, nodes, fixed);
   checkValues(system, profile, options, fixedBy);
   const testCase = drawCase(system, profile, seed, stopAt ?? DEFAULT_STOP_AT, options);
-  const words = ['--seed', seed, ...flag('--system', request.system), ...flag('--break', mutant),
-    ...flag('--profile', name), ...flag('--nodes', nodes), ...valueWords(fixed), ...flag('--stop-at', stopAt)];
+  const words = [
+    '--seed',
+    seed,
+    ...flag('--system', request.system),
+    ...flag('--break', mutant),
+    ...flag('--profile', name),
+    ...flag('--nodes', nodes),
+    ...valueWords(fixed),
+    ...flag('--stop-at', stopAt),
+  ];
   return { testCase, system, words, overridden: false };
 }
 
 function subjectOfFile(file: string, request: SubjectRequest, loaded: System, command: string): Subject {
-  for (const [option, value] of [['--profile', request.profile], ['--nodes', request.nodes], ['--set', request.set]] as const) {
-    if (value !== undefined) throw usageError(`${option} works only with --seed, because a case contains all of its settings`);
+  for (const [option, value] of [
+    ['--profile', request.profile],
+    ['--nodes', request.nodes],
+    ['--set', request.set],
+  ] as const) {
+    if (value !== undefined)
+      throw usageError(`${option} works only with --seed, because a case contains all of its settings`);
   }
   if (kindOfPath(file) === 'folder') throw usageError(`${command} takes one case; ${printable(file)} is a folder`);
   const { testCase, system } = readCase(file, knownSystems(loaded), request.json);
   if (system.isRepeatable === false) {
-    throw usageError(`${command}: the runs of ${printable(subjectName(system, request.system))} can't be repeated; its campaigns save a page for each violation (*.recorded.html)`);
+    throw usageError(
+      `${command}: the runs of ${printable(subjectName(system, request.system))} can't be repeated; its campaigns save a page for each violation (*.recorded.html)`,
+    );
   }
   if (request.break !== undefined && request.break !== 'none') checkMutant(system, request.break);
   const { mutant: recorded, ...plan } = testCase.plan;
   const mutant = request.break === undefined ? recorded : request.break === 'none' ? undefined : request.break;
   const stopAt = request.stopAt ?? testCase.stopAt;
   const overridden = mutant !== recorded || stopAt !== testCase.stopAt;
-  const words = [shown(file), ...flag('--system', request.system), ...flag('--break', request.break),
-    ...flag('--stop-at', request.stopAt)];
+  const words = [
+    shown(file),
+    ...flag('--system', request.system),
+    ...flag('--break', request.break),
+    ...flag('--stop-at', request.stopAt),
+  ];
   const replayed = { ...testCase, plan: { ...plan, ...(mutant === undefined ? {} : { mutant }) }, stopAt };
   return { testCase: replayed, system, words, overridden };
 }

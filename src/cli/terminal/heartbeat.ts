@@ -9,6 +9,10 @@ import type { Output } from './output.ts';
  */
 export function startHeartbeat(seconds: number | undefined, output: Output, text: () => string): () => void {
   if (seconds === undefined || output.hasProgress) return () => undefined;
-  const timer = setInterval(() => { output.note(`${new Date().toISOString().slice(0, 19)}Z ${text()}`); }, 1000 * seconds);
-  return () => { clearInterval(timer); };
+  const timer = setInterval(() => {
+    output.note(`${new Date().toISOString().slice(0, 19)}Z ${text()}`);
+  }, 1000 * seconds);
+  return () => {
+    clearInterval(timer);
+  };
 }

@@ -18,8 +18,11 @@ interface Setup {
 }
 
 /** Calls `work` with a pool, and with a function that returns whether the user wants to stop. */
-export async function withWorkers<Task, Result, Value>(kind: TaskKind<Task, Result>, setup: Setup,
-  work: (pool: WorkerPool<Task, Result>, isStopped: () => boolean) => Promise<Value>): Promise<Value> {
+export async function withWorkers<Task, Result, Value>(
+  kind: TaskKind<Task, Result>,
+  setup: Setup,
+  work: (pool: WorkerPool<Task, Result>, isStopped: () => boolean) => Promise<Value>,
+): Promise<Value> {
   const { jobs, output, progress, stopping } = setup;
   const pool = new WorkerPool(kind, jobs, output.warn);
   let isStopped = false;
@@ -44,9 +47,14 @@ export async function withWorkers<Task, Result, Value>(kind: TaskKind<Task, Resu
  * before each batch. `size` can be shared with other calls. `results` receives each result by the number of
  * its item.
  */
-export async function runAll<Task, Result>(pool: Pool<Task, Result>, kind: TaskKind<Task, Result>, task: Task,
-  stop: () => boolean, size = new BatchSize(),
-  results = new Map<number, Result>()): Promise<readonly Result[] | null> {
+export async function runAll<Task, Result>(
+  pool: Pool<Task, Result>,
+  kind: TaskKind<Task, Result>,
+  task: Task,
+  stop: () => boolean,
+  size = new BatchSize(),
+  results = new Map<number, Result>(),
+): Promise<readonly Result[] | null> {
   const count = kind.size(task);
   let next = 0;
   const workOn = async (): Promise<void> => {

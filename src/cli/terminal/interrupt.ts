@@ -14,5 +14,7 @@ export function handleInterrupt(onFirst: () => void): () => void {
     onFirst();
   };
   for (const signal of SIGNALS) process.on(signal, listener);
-  return () => { for (const signal of SIGNALS) process.off(signal, listener); };
+  return () => {
+    for (const signal of SIGNALS) process.off(signal, listener);
+  };
 }

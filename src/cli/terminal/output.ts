@@ -60,7 +60,8 @@ export class Output {
         continue;
       }
       const problem = tryWrite(file, report);
-      if (problem !== null) throw failure(`${file}: the report can't be written (${problem}); choose another file with --reporter-file`);
+      if (problem !== null)
+        throw failure(`${file}: the report can't be written (${problem}); choose another file with --reporter-file`);
     }
   }
 
@@ -80,10 +81,14 @@ export class Output {
   }
 
   /** Prints a warning or an error, even with `--quiet`. */
-  readonly warn = (message: string): void => { this.print(`whitewater: ${message}`); };
+  readonly warn = (message: string): void => {
+    this.print(`whitewater: ${message}`);
+  };
 
   private print(message: string): void {
-    const write = (): void => { process.stderr.write(withNewline(message)); };
+    const write = (): void => {
+      process.stderr.write(withNewline(message));
+    };
     if (this.writeAside === null) write();
     else this.writeAside(write);
   }
@@ -103,7 +108,17 @@ export function colored(): Paint {
   const chalk = new Chalk({ level: 1 });
   // The functions of chalk accept several arguments. Without this wrapper, `lines.map(bold)` would also print
   // the index of each line.
-  const alone = (paint: (text: string) => string) => (text: string): string => paint(text);
+  const alone =
+    (paint: (text: string) => string) =>
+    (text: string): string =>
+      paint(text);
   const { bold, dim, green, red, yellow, cyan } = chalk;
-  return { bold: alone(bold), dim: alone(dim), good: alone(green), bad: alone(red), doubtful: alone(yellow), command: alone(cyan) };
+  return {
+    bold: alone(bold),
+    dim: alone(dim),
+    good: alone(green),
+    bad: alone(red),
+    doubtful: alone(yellow),
+    command: alone(cyan),
+  };
 }

@@ -15,13 +15,29 @@ export interface ProgressState {
 /** Shows the bar until the returned function is called. Other messages of `output` appear above it. */
 export function showProgress(output: Output, state: () => ProgressState): () => void {
   if (!output.hasProgress) return () => undefined;
-  const bar = new cliProgress.SingleBar({
-    format: '{bar} {percentage}% | {text}', stream: process.stderr, hideCursor: true, clearOnComplete: true,
-    stopOnComplete: false, barsize: 24, gracefulExit: false, linewrap: false, emptyOnZero: true,
-  }, cliProgress.Presets.shades_classic);
-  const draw = (): void => { bar.start(1000, thousandths(state().part), { text: state().text }); };
-  const redraw = (): void => { bar.update(thousandths(state().part), { text: state().text }); };
-  const remove = (): void => { bar.stop(); };
+  const bar = new cliProgress.SingleBar(
+    {
+      format: '{bar} {percentage}% | {text}',
+      stream: process.stderr,
+      hideCursor: true,
+      clearOnComplete: true,
+      stopOnComplete: false,
+      barsize: 24,
+      gracefulExit: false,
+      linewrap: false,
+      emptyOnZero: true,
+    },
+    cliProgress.Presets.shades_classic,
+  );
+  const draw = (): void => {
+    bar.start(1000, thousandths(state().part), { text: state().text });
+  };
+  const redraw = (): void => {
+    bar.update(thousandths(state().part), { text: state().text });
+  };
+  const remove = (): void => {
+    bar.stop();
+  };
   output.writeAside = (write) => {
     remove();
     write();

@@ -11,7 +11,11 @@ import type { Attack, AttackedCluster } from './attack.ts';
 import { leaderCrash, powerLoss, slowLeader, truncationCrash, voterCrash, writeCrash } from './crash-attacks.ts';
 import { duel, lateVotes } from './election-attacks.ts';
 import {
-  lateAcknowledgements, messagesOutliveReceiver, messagesOutliveSender, onlyHeartbeats, outdatedAcknowledgements,
+  lateAcknowledgements,
+  messagesOutliveReceiver,
+  messagesOutliveSender,
+  onlyHeartbeats,
+  outdatedAcknowledgements,
 } from './late-message-attacks.ts';
 import { changeCutOff, handoverBroken, hastyAddition, newcomersApart, secondAddition } from './membership-attacks.ts';
 import { clocksApart, leaderAlone, leaderPaused, leaderUsurped } from './read-attacks.ts';
@@ -52,9 +56,32 @@ function clusterOf(nodes: readonly NodeId[], settings: RaftSettings, pace: World
 }
 
 export const allAttacks: readonly Attack[] = [
-  powerLoss, voterCrash, leaderWithOneMate, leaderCrash, slowLeader, leaderChurn, figureEight,
-  olderEntryResent, lateVotes, duel, snapshotCrash, changeCutOff, handoverBroken, leaderAlone,
-  newcomersApart, hastyAddition, secondAddition, leaderUsurped, leaderPaused, clocksApart,
-  writeCrash, unheardElection, messagesOutliveSender, lateAcknowledgements, onlyHeartbeats,
-  outdatedAcknowledgements, messagesOutliveReceiver, truncationCrash,
+  powerLoss,
+  voterCrash,
+  leaderWithOneMate,
+  leaderCrash,
+  slowLeader,
+  leaderChurn,
+  figureEight,
+  olderEntryResent,
+  lateVotes,
+  duel,
+  snapshotCrash,
+  changeCutOff,
+  handoverBroken,
+  leaderAlone,
+  newcomersApart,
+  hastyAddition,
+  secondAddition,
+  leaderUsurped,
+  leaderPaused,
+  clocksApart,
+  writeCrash,
+  unheardElection,
+  messagesOutliveSender,
+  lateAcknowledgements,
+  onlyHeartbeats,
+  outdatedAcknowledgements,
+  messagesOutliveReceiver,
+  truncationCrash,
 ];

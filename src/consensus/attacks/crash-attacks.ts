@@ -10,12 +10,22 @@ import { type AttackedCluster, moment, type PointName, quick, UNREAD } from './a
 
 /** All nodes crash within a few milliseconds of a critical moment, and restart quickly. */
 export function powerLoss(stream: Stream, { nodes, pace, timeoutUs }: AttackedCluster): readonly Fault[] {
-  const point = stream.pick<PointName>(
-    ['leader-appends', 'becomes-leader', 'leader-commits', 'acknowledges', 'follower-appends', 'sends-entries']);
+  const point = stream.pick<PointName>([
+    'leader-appends',
+    'becomes-leader',
+    'leader-commits',
+    'acknowledges',
+    'follower-appends',
+    'sends-entries',
+  ]);
   const when = moment(stream, point, 7);
   const spreadUs = stream.pick([0, pace.oneWayUs, 2 * pace.oneWayUs + pace.syncUs]);
   return nodes.map((node) => ({
-    when, type: 'crash', node, afterUs: stream.between(0, spreadUs), downUs: quick(stream, timeoutUs),
+    when,
+    type: 'crash',
+    node,
+    afterUs: stream.between(0, spreadUs),
+    downUs: quick(stream, timeoutUs),
   }));
 }
 
@@ -23,9 +33,12 @@ export function powerLoss(stream: Stream, { nodes, pace, timeoutUs }: AttackedCl
 export function voterCrash(stream: Stream, { pace, timeoutUs }: AttackedCluster): readonly Fault[] {
   const when: When = {
     point: stream.pick<PointName>(['grants-vote', 'grants-vote', 'becomes-candidate']),
-    nth: 1 + stream.below(12), side: stream.pick(['before', 'after', 'after', 'durable']),
+    nth: 1 + stream.below(12),
+    side: stream.pick(['before', 'after', 'after', 'durable']),
   };
-  return [{ when, type: 'crash', node: 'subject', afterUs: stream.between(0, pace.syncUs), downUs: quick(stream, timeoutUs) }];
+  return [
+    { when, type: 'crash', node: 'subject', afterUs: stream.between(0, pace.syncUs), downUs: quick(stream, timeoutUs) },
+  ];
 }
 
 /**
@@ -43,14 +56,27 @@ export function voteInterrupted(stream: Stream, { nodes, pace, timeoutUs }: Atta
   const standsUs = writesUs + stream.between(electionUs, Math.max(electionUs, Math.floor(timeoutUs / 2)));
   const crashUs = standsUs + stream.below(4 * pace.syncUs);
   const backUs = crashUs + stream.between(1, roundUs);
-  const stand = (node: NodeId, afterUs: Micros): Fault => ({ when, type: 'fireTimer', node, timer: 'election', afterUs });
-  const write = (value: number): Fault => ({ when, type: 'request', node: leader, command: { ...UNREAD, value }, afterUs: writesUs + 1 + value * roundUs });
+  const stand = (node: NodeId, afterUs: Micros): Fault => ({
+    when,
+    type: 'fireTimer',
+    node,
+    timer: 'election',
+    afterUs,
+  });
+  const write = (value: number): Fault => ({
+    when,
+    type: 'request',
+    node: leader,
+    command: { ...UNREAD, value },
+    afterUs: writesUs + 1 + value * roundUs,
+  });
   return [
     stand(candidate, 1),
     { when, type: 'crash', node: voter, afterUs: electionUs, downUs: electionUs },
     stand(leader, electionUs + 1),
     { when, type: 'isolate', node: candidate, mates: 0, afterUs: writesUs, forUs: backUs - writesUs },
-    write(0), write(1),
+    write(0),
+    write(1),
     stand(voter, standsUs),
     { when, type: 'crash', node: voter, afterUs: crashUs, downUs: backUs - crashUs },
     stand(candidate, backUs + stream.below(2 * roundUs)),
@@ -66,14 +92,18 @@ export function writeCrash(stream: Stream, { timeoutUs }: AttackedCluster): read
 /** A follower crashes before the records with which it replaces entries are durable. */
 export function truncationCrash(stream: Stream, { pace, timeoutUs }: AttackedCluster): readonly Fault[] {
   const when: When = { ...moment(stream, 'truncates', 3), side: 'after' };
-  return [{ when, type: 'crash', node: 'subject', afterUs: stream.below(pace.syncUs), downUs: quick(stream, timeoutUs) }];
+  return [
+    { when, type: 'crash', node: 'subject', afterUs: stream.below(pace.syncUs), downUs: quick(stream, timeoutUs) },
+  ];
 }
 
 /** A leader crashes at or soon after a critical moment, perhaps between two of its messages. */
 export function leaderCrash(stream: Stream, { pace, timeoutUs }: AttackedCluster): readonly Fault[] {
   const point = stream.pick<PointName>(['becomes-leader', 'sends-entries', 'leader-appends', 'leader-commits']);
   const afterUs = stream.pick([0, 0, pace.oneWayUs, 2 * pace.oneWayUs + pace.syncUs]);
-  return [{ when: moment(stream, point, 6), type: 'crash', node: 'subject', afterUs, downUs: quick(stream, timeoutUs) }];
+  return [
+    { when: moment(stream, point, 6), type: 'crash', node: 'subject', afterUs, downUs: quick(stream, timeoutUs) },
+  ];
 }
 
 /**

@@ -20,7 +20,11 @@ export function lateVotes(stream: Stream, { nodes, timeoutUs }: AttackedCluster)
 export function duel(stream: Stream, { nodes, pace }: AttackedCluster): readonly Fault[] {
   const when = moment(stream, stream.pick<PointName>(['becomes-candidate', 'leader-commits', 'becomes-leader']), 4);
   const fire = (): Fault => ({
-    when, type: 'fireTimer', node: stream.pick(nodes), timer: 'election', afterUs: stream.between(0, 2 * pace.oneWayUs),
+    when,
+    type: 'fireTimer',
+    node: stream.pick(nodes),
+    timer: 'election',
+    afterUs: stream.between(0, 2 * pace.oneWayUs),
   });
   return [fire(), fire()];
 }

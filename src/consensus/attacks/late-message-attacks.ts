@@ -12,11 +12,20 @@ import { type AttackedCluster, moment, type PointName, quick, UNREAD } from './a
  * restarted, and another one may lead.
  */
 export function messagesOutliveSender(stream: Stream, { nodes, pace, timeoutUs }: AttackedCluster): readonly Fault[] {
-  const point = stream.pick<PointName>(['hands-over', 'hands-over', 'sends-entries', 'grants-vote', 'becomes-candidate']);
+  const point = stream.pick<PointName>([
+    'hands-over',
+    'hands-over',
+    'sends-entries',
+    'grants-vote',
+    'becomes-candidate',
+  ]);
   const when: When = { ...moment(stream, point, point === 'sends-entries' ? 7 : 3), side: 'before' };
   const forUs = stream.between(Math.floor(timeoutUs / 4), 4 * timeoutUs);
   const afterUs = stream.between(1, pace.oneWayUs + 2 * pace.syncUs);
-  return [...heldBack(when, nodes, forUs), { when, type: 'crash', node: 'subject', afterUs, downUs: quick(stream, timeoutUs) }];
+  return [
+    ...heldBack(when, nodes, forUs),
+    { when, type: 'crash', node: 'subject', afterUs, downUs: quick(stream, timeoutUs) },
+  ];
 }
 
 /**
@@ -92,7 +101,13 @@ function leaderReturns(stream: Stream, { nodes, timeoutUs }: AttackedCluster): R
   const standsUs = backUs + stream.between(Math.floor(timeoutUs / 4), Math.floor(timeoutUs / 2));
   const faults: readonly Fault[] = [
     { when, type: 'isolate', node, mates: 1, forUs: backUs },
-    ...Array.from({ length: 16 }, (_, value): Fault => ({ when, type: 'request', node, command: { ...UNREAD, value }, afterUs: 1 + value })),
+    ...Array.from({ length: 16 }, (_, value): Fault => ({
+      when,
+      type: 'request',
+      node,
+      command: { ...UNREAD, value },
+      afterUs: 1 + value,
+    })),
     { when, type: 'fireTimer', node, timer: 'election', afterUs: standsUs },
   ];
   return { faults, when, node, neighbour, standsUs };
@@ -105,7 +120,10 @@ function leaderReturns(stream: Stream, { nodes, timeoutUs }: AttackedCluster): R
 export function lateHandover(stream: Stream, { nodes, timeoutUs }: AttackedCluster): readonly Fault[] {
   const when: When = { point: 'hands-over' satisfies PointName, nth: 1 + stream.below(8), side: 'before' };
   const forUs = stream.between(timeoutUs, 2 * timeoutUs);
-  return [...heldBack(when, nodes, forUs), { when, type: 'isolate', node: stream.pick(nodes), mates: 0, afterUs: forUs, forUs: timeoutUs }];
+  return [
+    ...heldBack(when, nodes, forUs),
+    { when, type: 'isolate', node: stream.pick(nodes), mates: 0, afterUs: forUs, forUs: timeoutUs },
+  ];
 }
 
 /**
@@ -145,7 +163,11 @@ export function onlyHeartbeats(stream: Stream, { nodes }: AttackedCluster): read
   const to = stream.pick(nodes);
   const count = stream.between(8, 40);
   return Array.from({ length: count }, (_, i): Fault => ({
-    when: { point: 'sends-entries' satisfies PointName, nth: first + i, side: 'before' }, type: 'cut', from: 'subject', to, forUs: 1,
+    when: { point: 'sends-entries' satisfies PointName, nth: first + i, side: 'before' },
+    type: 'cut',
+    from: 'subject',
+    to,
+    forUs: 1,
   }));
 }
 

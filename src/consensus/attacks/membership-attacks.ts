@@ -17,7 +17,10 @@ export function changeCutOff(stream: Stream, { timeoutUs }: AttackedCluster): re
   const forUs = stream.between(timeoutUs, 4 * timeoutUs);
   const cutOff: Fault = { when, type: 'isolate', node: 'subject', mates: stream.pick([0, 0, 1, -1, 2]), forUs };
   if (stream.chance(500_000)) return [cutOff];
-  return [cutOff, { when, type: 'fireTimer', node: 'subject', timer: 'election', afterUs: forUs + stream.below(timeoutUs) }];
+  return [
+    cutOff,
+    { when, type: 'fireTimer', node: 'subject', timer: 'election', afterUs: forUs + stream.below(timeoutUs) },
+  ];
 }
 
 /** A leader crashes or is isolated soon after it has asked another node to take over. */
@@ -63,12 +66,18 @@ export function newcomersApart(stream: Stream, { nodes, spares, timeoutUs }: Att
   const firstUs = stream.between(timeoutUs, 4 * timeoutUs);
   const half = stream.chance(500_000) ? spares : some(stream, spares);
   const faults: Fault[] = [
-    { when: changes(nth, stream.pick(['before', 'after'])), ...apart([...half, ...mates(stream, voters)], nodes, firstUs) },
+    {
+      when: changes(nth, stream.pick(['before', 'after'])),
+      ...apart([...half, ...mates(stream, voters)], nodes, firstUs),
+    },
   ];
   if (stream.chance(400_000)) return faults;
   const others = spares.filter((spare) => !half.includes(spare));
   const secondUs = stream.between(timeoutUs, 4 * timeoutUs);
-  faults.push({ when: changes(nth + 1, stream.pick(['before', 'after'])), ...apart([...others, ...some(stream, voters)], nodes, secondUs) });
+  faults.push({
+    when: changes(nth + 1, stream.pick(['before', 'after'])),
+    ...apart([...others, ...some(stream, voters)], nodes, secondUs),
+  });
   if (stream.chance(500_000)) return faults;
   const when: When = { point: 'becomes-leader' satisfies PointName, nth: 1 + nth, side: 'after' };
   return [...faults, { when, ...addition(stream, others.length === 0 ? spares : others), afterUs: 1 }];
@@ -88,7 +97,11 @@ function addition(stream: Stream, spares: readonly NodeId[]): FaultAction {
  * other side. If both groups contain the subject, the first one counts.
  */
 function apart(company: readonly NodeId[], nodes: readonly NodeId[], forUs: number): FaultAction {
-  return { type: 'partition', groups: [['subject', ...company], nodes.filter((node) => !company.includes(node))], forUs };
+  return {
+    type: 'partition',
+    groups: [['subject', ...company], nodes.filter((node) => !company.includes(node))],
+    forUs,
+  };
 }
 
 function mates(stream: Stream, voters: readonly NodeId[]): readonly NodeId[] {

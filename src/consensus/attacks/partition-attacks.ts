@@ -39,8 +39,13 @@ export function unheardElection(stream: Stream, { nodes, pace, timeoutUs }: Atta
   const forUs = stream.between(4, 12) * timeoutUs;
   return [
     ...nodes.map((node): Fault => ({ when, type: 'cut', from: node, to: 'subject', forUs })),
-    ...nodes.map((node): Fault =>
-      ({ when, type: 'fireTimer', node, timer: 'election', afterUs: 1 + stream.below(Math.ceil(pace.oneWayUs / 4)) })),
+    ...nodes.map((node): Fault => ({
+      when,
+      type: 'fireTimer',
+      node,
+      timer: 'election',
+      afterUs: 1 + stream.below(Math.ceil(pace.oneWayUs / 4)),
+    })),
   ];
 }
 
@@ -57,8 +62,21 @@ export function contactLost(stream: Stream, { nodes, timeoutUs }: AttackedCluste
   return [
     { when, type: 'isolate', node: away, mates: 0 },
     ...times.flatMap((afterUs, value): readonly Fault[] => [
-      { when, type: 'isolate', node, mates: 0, afterUs, forUs: stream.between(Math.floor(timeoutUs / 8), Math.floor(timeoutUs / 2)) },
-      ...others.map((leader): Fault => ({ when, type: 'request', node: leader, command: { ...UNREAD, value }, afterUs: afterUs + 1 })),
+      {
+        when,
+        type: 'isolate',
+        node,
+        mates: 0,
+        afterUs,
+        forUs: stream.between(Math.floor(timeoutUs / 8), Math.floor(timeoutUs / 2)),
+      },
+      ...others.map((leader): Fault => ({
+        when,
+        type: 'request',
+        node: leader,
+        command: { ...UNREAD, value },
+        afterUs: afterUs + 1,
+      })),
     ]),
   ];
 }

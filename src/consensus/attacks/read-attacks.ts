@@ -10,7 +10,9 @@ import { type AttackedCluster, moment, type PointName } from './attack.ts';
 export function leaderAlone(stream: Stream, { pace, timeoutUs }: AttackedCluster): readonly Fault[] {
   const when = moment(stream, stream.pick<PointName>(['leader-commits', 'becomes-leader']), 6);
   const afterUs = stream.between(0, 4 * pace.oneWayUs);
-  return [{ when, type: 'isolate', node: 'subject', mates: 0, afterUs, forUs: stream.between(timeoutUs, 5 * timeoutUs) }];
+  return [
+    { when, type: 'isolate', node: 'subject', mates: 0, afterUs, forUs: stream.between(timeoutUs, 5 * timeoutUs) },
+  ];
 }
 
 /** A leader is isolated, and one or two nodes start an election although they have just heard from it. */
@@ -21,7 +23,11 @@ export function leaderUsurped(stream: Stream, { nodes, pace, timeoutUs }: Attack
   return [
     { when, type: 'isolate', node: 'subject', mates: 0, afterUs, forUs: stream.between(timeoutUs, 3 * timeoutUs) },
     ...usurpers.map((node): Fault => ({
-      when, type: 'fireTimer', node, timer: 'election', afterUs: afterUs + stream.between(1, 4 * pace.oneWayUs),
+      when,
+      type: 'fireTimer',
+      node,
+      timer: 'election',
+      afterUs: afterUs + stream.between(1, 4 * pace.oneWayUs),
     })),
   ];
 }
@@ -47,7 +53,10 @@ export function leaderBlocked(stream: Stream, { timeoutUs }: AttackedCluster): r
   const when = moment(stream, 'leader-commits', 6);
   const blockUs = stream.between(Math.floor(timeoutUs / 3), Math.floor((timeoutUs * 2) / 3));
   const forUs = stream.between(2 * timeoutUs, 4 * timeoutUs);
-  return [{ when, type: 'blockingDisk', node: 'subject', blockUs, forUs }, { when, type: 'isolate', node: 'subject', mates: 0, forUs }];
+  return [
+    { when, type: 'blockingDisk', node: 'subject', blockUs, forUs },
+    { when, type: 'isolate', node: 'subject', mates: 0, forUs },
+  ];
 }
 
 /**
@@ -62,9 +71,15 @@ export function clocksApart(stream: Stream, { nodes, driftPpm }: AttackedCluster
 export function leaseOutlived(stream: Stream, { nodes, driftPpm, timeoutUs }: AttackedCluster): readonly Fault[] {
   const when = moment(stream, 'becomes-leader', 3);
   const afterUs = stream.between(Math.floor(timeoutUs / 2), 4 * timeoutUs);
-  return [...apart(when, nodes, driftPpm), { when, type: 'isolate', node: 'subject', mates: 0, afterUs, forUs: 2 * timeoutUs }];
+  return [
+    ...apart(when, nodes, driftPpm),
+    { when, type: 'isolate', node: 'subject', mates: 0, afterUs, forUs: 2 * timeoutUs },
+  ];
 }
 
 function apart(when: When, nodes: readonly NodeId[], ppm: Ppm): readonly Fault[] {
-  return [...nodes.map((node): Fault => ({ when, type: 'drift', node, ppm })), { when, type: 'drift', node: 'subject', ppm: -ppm }];
+  return [
+    ...nodes.map((node): Fault => ({ when, type: 'drift', node, ppm })),
+    { when, type: 'drift', node: 'subject', ppm: -ppm },
+  ];
 }

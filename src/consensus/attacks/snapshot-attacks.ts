@@ -9,7 +9,9 @@ import { type AttackedCluster, moment, type PointName, quick } from './attack.ts
 export function snapshotCrash(stream: Stream, { pace, timeoutUs }: AttackedCluster): readonly Fault[] {
   const point = stream.pick<PointName>(['writes-snapshot', 'trims-log', 'sends-snapshot']);
   const when: When = {
-    point, nth: 1 + stream.below(12), side: point === 'sends-snapshot' ? 'after' : stream.pick(['after', 'after', 'durable']),
+    point,
+    nth: 1 + stream.below(12),
+    side: point === 'sends-snapshot' ? 'after' : stream.pick(['after', 'after', 'durable']),
   };
   const afterUs = stream.pick([0, stream.between(0, pace.syncUs), 2 * pace.oneWayUs]);
   return [{ when, type: 'crash', node: 'subject', afterUs, downUs: quick(stream, timeoutUs) }];
@@ -37,6 +39,10 @@ export function laggardCrash(stream: Stream, { nodes, pace, timeoutUs }: Attacke
 export function laggards(stream: Stream, { nodes, pace }: AttackedCluster): readonly Fault[] {
   const roundUs = 2 * pace.oneWayUs + pace.syncUs;
   return [1, 2, 3, 4].map(() => ({
-    when: moment(stream, 'leader-commits', 9), type: 'isolate', node: stream.pick(nodes), mates: 0, forUs: stream.between(1, 4) * roundUs,
+    when: moment(stream, 'leader-commits', 9),
+    type: 'isolate',
+    node: stream.pick(nodes),
+    mates: 0,
+    forUs: stream.between(1, 4) * roundUs,
   }));
 }

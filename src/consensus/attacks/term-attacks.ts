@@ -42,14 +42,30 @@ export function figureEight(stream: Stream, { pace, timeoutUs }: AttackedCluster
   return [
     ...leaderEnds(first, 1, roundUs + stream.below(roundUs), stream.between(1, timeoutUs), timeoutUs),
     ...leaderEnds(first + 1, 0, 2 * pace.syncUs, backUs, timeoutUs),
-    { when: third, type: 'crash', node: 'subject', afterUs: stream.between(roundUs, 4 * roundUs), downUs: 4 * timeoutUs },
-    { when: second, type: 'fireTimer', node: 'subject', timer: 'election', afterUs: backUs + stream.below(2 * timeoutUs) },
+    {
+      when: third,
+      type: 'crash',
+      node: 'subject',
+      afterUs: stream.between(roundUs, 4 * roundUs),
+      downUs: 4 * timeoutUs,
+    },
+    {
+      when: second,
+      type: 'fireTimer',
+      node: 'subject',
+      timer: 'election',
+      afterUs: backUs + stream.below(2 * timeoutUs),
+    },
   ];
 }
 
 /** Isolates the nth leader with `mates` other nodes as soon as it is elected, and then crashes it. */
 function leaderEnds(
-  nth: number, mates: number, crashAfterUs: Micros, downUs: Micros, timeoutUs: Micros,
+  nth: number,
+  mates: number,
+  crashAfterUs: Micros,
+  downUs: Micros,
+  timeoutUs: Micros,
 ): readonly Fault[] {
   const when: When = { point: 'becomes-leader' satisfies PointName, nth, side: 'after' };
   return [
@@ -66,6 +82,12 @@ export function olderEntryResent(stream: Stream, { nodes, pace, timeoutUs }: Att
   return [
     { when, type: 'crash', node: 'subject', afterUs, downUs: stream.between(1, 3 * timeoutUs) },
     { when, type: 'restart', node: stream.pick(nodes), afterUs: stream.between(0, timeoutUs) },
-    { when, type: 'fireTimer', node: stream.pick(nodes), timer: 'election', afterUs: afterUs + stream.below(timeoutUs) },
+    {
+      when,
+      type: 'fireTimer',
+      node: stream.pick(nodes),
+      timer: 'election',
+      afterUs: afterUs + stream.below(timeoutUs),
+    },
   ];
 }

@@ -29,11 +29,18 @@ export class KnownValues {
       case 'get':
         if (isValue(result)) this.remember(key, result);
         return;
-      case 'put': this.remember(key, operation.value); return;
-      case 'delete': this.remember(key, null); return;
+      case 'put':
+        this.remember(key, operation.value);
+        return;
+      case 'delete':
+        this.remember(key, null);
+        return;
       // If nobody else has written since, this is the value now.
-      case 'append': this.remember(key, `${this.of(key, 'latest') ?? ''}${operation.value}`); return;
-      case 'compareAndSet': if (result === true) this.remember(key, operation.value);
+      case 'append':
+        this.remember(key, `${this.of(key, 'latest') ?? ''}${operation.value}`);
+        return;
+      case 'compareAndSet':
+        if (result === true) this.remember(key, operation.value);
     }
   }
 

@@ -14,7 +14,13 @@ import type { Request } from '../log/command.ts';
 import { request as requestSchema, someNodes } from './parse-command.ts';
 
 const INTENTS = [
-  'add-learner', 'promote-learner', 'add-voter', 'remove-voter', 'replace-voter', 'change-voters', 'transfer',
+  'add-learner',
+  'promote-learner',
+  'add-voter',
+  'remove-voter',
+  'replace-voter',
+  'change-voters',
+  'transfer',
   'snapshot',
 ] as const;
 
@@ -22,7 +28,9 @@ type IntentName = (typeof INTENTS)[number];
 
 /** What the operator draws: an intention, and a number that selects the nodes. */
 const intent = z.strictObject({
-  type: z.literal('operate'), intent: z.enum(INTENTS), choice: z.int().min(0).max(1_000_000),
+  type: z.literal('operate'),
+  intent: z.enum(INTENTS),
+  choice: z.int().min(0).max(1_000_000),
 });
 
 /** A case can replace a drawn intention by another one or by a complete request. */
@@ -44,8 +52,13 @@ const FEWEST_VOTERS = 2;
  * If a request is refused for one of these reasons, the cluster already has the wanted state. An earlier
  * attempt may have succeeded.
  */
-const REACHED: ReadonlySet<string> = new Set(
-  ['already-a-voter', 'already-a-learner', 'not-a-learner', 'not-a-member', 'nothing-to-change']);
+const REACHED: ReadonlySet<string> = new Set([
+  'already-a-voter',
+  'already-a-learner',
+  'not-a-learner',
+  'not-a-member',
+  'nothing-to-change',
+]);
 
 /** The reasons for which a refused request is repeated. All others are final. */
 const PASSING: ReadonlySet<string> = new Set(['change-in-progress', 'transfer-in-progress']);
@@ -73,7 +86,7 @@ export function operatorScript(nodes: readonly NodeId[], mix: OperatorMix | null
   const ask = (request: Request | null): Request | null => {
     reached = false;
     inDoubt = 0;
-    return asked = request;
+    return (asked = request);
   };
   return {
     operation(_ordinal, draw) {
@@ -131,16 +144,26 @@ class Belief {
     const learner = pick(learners, choice);
     const mayLose = voters.length > FEWEST_VOTERS;
     switch (meant) {
-      case 'add-learner': return spare === null ? null : { type: 'addLearner', node: spare };
-      case 'promote-learner': return learner === null ? null : { type: 'promoteLearner', node: learner };
-      case 'add-voter': return spare === null ? null : { type: 'addVoter', node: spare };
-      case 'remove-voter': return voter === null || !mayLose ? null : { type: 'removeNode', node: voter };
+      case 'add-learner':
+        return spare === null ? null : { type: 'addLearner', node: spare };
+      case 'promote-learner':
+        return learner === null ? null : { type: 'promoteLearner', node: learner };
+      case 'add-voter':
+        return spare === null ? null : { type: 'addVoter', node: spare };
+      case 'remove-voter':
+        return voter === null || !mayLose ? null : { type: 'removeNode', node: voter };
       case 'replace-voter':
         if (spare === null || voter === null) return null;
-        return changeVoters(voters.filter((one) => one !== voter), [spare]);
-      case 'change-voters': return this.otherVoters(choice);
-      case 'transfer': return voter === null ? null : { type: 'transferLeadership', to: voter };
-      case 'snapshot': return { type: 'takeSnapshot' };
+        return changeVoters(
+          voters.filter((one) => one !== voter),
+          [spare],
+        );
+      case 'change-voters':
+        return this.otherVoters(choice);
+      case 'transfer':
+        return voter === null ? null : { type: 'transferLeadership', to: voter };
+      case 'snapshot':
+        return { type: 'takeSnapshot' };
     }
   }
 
@@ -154,12 +177,23 @@ class Belief {
       case 'promoteLearner':
       case 'addVoter':
         return this.change([...this.voters.filter((node) => node !== asked.node), asked.node]);
-      case 'removeNode': return this.change(this.voters.filter((node) => node !== asked.node));
-      case 'changeVoters': return this.change(asked.voters);
-      case 'get': case 'put': case 'append': case 'delete': case 'compareAndSet':
-      case 'openSession': case 'inSession': case 'read':
-      case 'transferLeadership': case 'takeSnapshot': return [];
-      default: return unreachable(asked);
+      case 'removeNode':
+        return this.change(this.voters.filter((node) => node !== asked.node));
+      case 'changeVoters':
+        return this.change(asked.voters);
+      case 'get':
+      case 'put':
+      case 'append':
+      case 'delete':
+      case 'compareAndSet':
+      case 'openSession':
+      case 'inSession':
+      case 'read':
+      case 'transferLeadership':
+      case 'takeSnapshot':
+        return [];
+      default:
+        return unreachable(asked);
     }
   }
 
@@ -178,7 +212,10 @@ class Belief {
     const leaving = voters.filter((_, i) => (choice >> i) % 4 === 0).slice(0, mayGo);
     const coming = [...learners, ...spares].filter((_, i) => (choice >> (i + 7)) % 2 === 0);
     if (leaving.length + coming.length === 0) return null;
-    return changeVoters(voters.filter((node) => !leaving.includes(node)), coming);
+    return changeVoters(
+      voters.filter((node) => !leaving.includes(node)),
+      coming,
+    );
   }
 }
 

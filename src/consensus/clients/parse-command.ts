@@ -12,8 +12,13 @@ export const position = z.int().min(1).max(2_000_000_000);
 export const count = z.int().min(0).max(2_000_000_000);
 const node = z.int().min(1).max(1_000);
 /** In ascending order and without duplicates. */
-const nodes = z.array(node).max(1_000).refine(
-  (list) => list.every((id, i) => i === 0 || id > (list[i - 1] ?? 0)), 'must be in ascending order, each node once');
+const nodes = z
+  .array(node)
+  .max(1_000)
+  .refine(
+    (list) => list.every((id, i) => i === 0 || id > (list[i - 1] ?? 0)),
+    'must be in ascending order, each node once',
+  );
 export const someNodes = nodes.refine((list) => list.length > 0, 'must contain at least one node');
 
 const operations = [
@@ -38,7 +43,11 @@ export const drawnOperation = z.discriminatedUnion('type', [
 const sessions = [
   z.strictObject({ type: z.literal('openSession') }),
   z.strictObject({
-    type: z.literal('inSession'), session: position, sequence: position, unanswered: position, operation,
+    type: z.literal('inSession'),
+    session: position,
+    sequence: position,
+    unanswered: position,
+    operation,
   }),
 ] as const;
 
@@ -47,7 +56,10 @@ export const request = z.discriminatedUnion('type', [
   ...operations,
   ...sessions,
   z.strictObject({
-    type: z.literal('read'), way: z.enum(['readIndex', 'lease', 'follower', 'stale']), key, atLeast: count.default(0),
+    type: z.literal('read'),
+    way: z.enum(['readIndex', 'lease', 'follower', 'stale']),
+    key,
+    atLeast: count.default(0),
   }),
   z.strictObject({ type: z.literal('addLearner'), node }),
   z.strictObject({ type: z.literal('promoteLearner'), node }),
@@ -63,6 +75,9 @@ export const command = z.discriminatedUnion('type', [
   ...operations,
   ...sessions,
   z.strictObject({
-    type: z.literal('configuration'), voters: someNodes, oldVoters: someNodes.nullable(), learners: nodes,
+    type: z.literal('configuration'),
+    voters: someNodes,
+    oldVoters: someNodes.nullable(),
+    learners: nodes,
   }),
 ]);

@@ -29,7 +29,11 @@ const schema = z.strictObject({
   readPpm: z.int().min(0).max(1_000_000),
   // Older cases do not have the following members. These defaults let them replay as before.
   /** How clients read. Each client uses the next way in the list, starting over at the end. */
-  reads: z.array(z.enum(['log', 'readIndex', 'lease', 'follower', 'stale'])).min(1).max(16).default(['log']),
+  reads: z
+    .array(z.enum(['log', 'readIndex', 'lease', 'follower', 'stale']))
+    .min(1)
+    .max(16)
+    .default(['log']),
   /**
    * Whether clients that read by lease, from followers or stale never write. They then stay with the node
    * that answers them.
@@ -47,7 +51,10 @@ const WRITE = { type: 'put', key: PROBE_KEY, value: 'alive' } as const satisfies
  * The test requests after the heal. The read comes first, and does not go through the log. A new log entry
  * would also commit older entries, and so hide that a leader without a no-op can't commit them by itself.
  */
-const PROBES = [{ type: 'read', way: 'readIndex', key: PROBE_KEY, atLeast: 0 }, WRITE] as const satisfies readonly Request[];
+const PROBES = [
+  { type: 'read', way: 'readIndex', key: PROBE_KEY, atLeast: 0 },
+  WRITE,
+] as const satisfies readonly Request[];
 
 /** If leaders are not supposed to append a no-op, every test request adds an entry of the new term. */
 const PROBES_WITHOUT_NO_OP = [WRITE, { type: 'get', key: PROBE_KEY }] as const satisfies readonly Request[];
@@ -68,8 +75,10 @@ export function raftWorkload(input: unknown, settings?: RaftSettings): Parsed<Wo
     client: (number) => clientScript(number, mix),
     operator: (nodes) => operatorScript(nodes, mix.operator, hasNoOp),
     probes: hasNoOp ? PROBES : PROBES_WITHOUT_NO_OP,
-    reads: (isLast, round) => (isLast ? lastKeys : [keyOf(round % Math.min(mix.keys, BUSY_KEYS))])
-      .map((key) => ({ type: 'read', way: 'follower', key, atLeast: 0 } satisfies Request)),
+    reads: (isLast, round) =>
+      (isLast ? lastKeys : [keyOf(round % Math.min(mix.keys, BUSY_KEYS))]).map(
+        (key) => ({ type: 'read', way: 'follower', key, atLeast: 0 }) satisfies Request,
+      ),
   };
   return { ok: true, value };
 }

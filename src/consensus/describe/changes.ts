@@ -35,8 +35,13 @@ export function changesOf(contract: NodeContract, tellCommand: TellCommand): Cha
       const node = mirrors.of(id);
       const view = views.get(id);
       if (view === undefined) return [];
-      const heard = event?.type === 'message' ? contract.message?.(event.message) ?? null : null;
-      step.begin({ view, heard, baseIndex: node.log.firstIndex - 1, nextIndexes: step.nextIndexes.get(id) ?? new Map() });
+      const heard = event?.type === 'message' ? (contract.message?.(event.message) ?? null) : null;
+      step.begin({
+        view,
+        heard,
+        baseIndex: node.log.firstIndex - 1,
+        nextIndexes: step.nextIndexes.get(id) ?? new Map(),
+      });
       node.step(event ?? NO_EVENT, heard);
       return step.finish(node);
     },
@@ -98,7 +103,15 @@ class StepChanges {
     this.log = { removedFrom: null, appendedFrom: null };
     this.roleBefore = null;
     this.installed = null;
-    [this.role, this.votes, this.configuration, this.progress, this.commit, this.transfer, this.snapshot] = [[], [], [], [], [], [], []];
+    [this.role, this.votes, this.configuration, this.progress, this.commit, this.transfer, this.snapshot] = [
+      [],
+      [],
+      [],
+      [],
+      [],
+      [],
+      [],
+    ];
   }
 
   finish(node: NodeView): readonly Change[] {
@@ -107,22 +120,40 @@ class StepChanges {
     const isLeader = node.role === 'leader' && this.roleBefore === null;
     const next = new Map((step.view.progress ?? []).map(({ id, nextIndex }) => [id, nextIndex]));
     this.nextIndexes.set(node.id, next);
-    const lowered = [...next].filter(([id, nextIndex]) => isLeader && nextIndex < (step.nextIndexes.get(id) ?? 0))
-      .map(([id, nextIndex]): Change => ({ text: `lowers nextIndex for node ${id} to ${nextIndex}`, sets: [`next/${id}`], needs: [], heard: [] }));
+    const lowered = [...next]
+      .filter(([id, nextIndex]) => isLeader && nextIndex < (step.nextIndexes.get(id) ?? 0))
+      .map(([id, nextIndex]): Change => ({
+        text: `lowers nextIndex for node ${id} to ${nextIndex}`,
+        sets: [`next/${id}`],
+        needs: [],
+        heard: [],
+      }));
     const matched = isLeader ? progress : [];
-    if (installed !== null) return [...role, ...votes, ...installed, ...configuration, ...lowered, ...matched, ...transfer];
+    if (installed !== null)
+      return [...role, ...votes, ...installed, ...configuration, ...lowered, ...matched, ...transfer];
     const base = node.log.firstIndex - 1;
-    const compacted = base === step.baseIndex ? []
-      : [{ text: `discards its log up to index ${base}`, sets: ['base'], needs: ['snapshot'], heard: [] }];
+    const compacted =
+      base === step.baseIndex
+        ? []
+        : [{ text: `discards its log up to index ${base}`, sets: ['base'], needs: ['snapshot'], heard: [] }];
     return [
-      ...role, ...votes, ...this.tellLog(node, step.view), ...configuration, ...lowered, ...matched, ...commit, ...transfer, ...snapshot,
+      ...role,
+      ...votes,
+      ...this.tellLog(node, step.view),
+      ...configuration,
+      ...lowered,
+      ...matched,
+      ...commit,
+      ...transfer,
+      ...snapshot,
       ...compacted,
     ];
   }
 
   readonly listener: Partial<Facts> = {
     onTerm: ({ role, currentTerm }) => {
-      if (role === 'follower') this.role = [{ text: `moves to term ${currentTerm}`, sets: ['term'], needs: [], heard: ['term'] }];
+      if (role === 'follower')
+        this.role = [{ text: `moves to term ${currentTerm}`, sets: ['term'], needs: [], heard: ['term'] }];
     },
     onRole: (node, { from, fromTerm }) => {
       this.roleBefore = from;
@@ -130,14 +161,18 @@ class StepChanges {
       else if (node.role === 'follower') this.role = [tellFollower(node, this.isRemoved(node), from, fromTerm)];
     },
     onLeader: ({ currentTerm, log }, votes, _journal, resumes = false) => {
-      this.role = [{
-        text: resumes ? `continues as leader of term ${currentTerm}` : `becomes leader of term ${currentTerm}${votes.length === 0 ? '' : ` (votes: ${votes.toSorted((a, b) => a - b).join(', ')})`}`,
-        sets: ['role', leadOf(currentTerm)],
-        // The other nodes must follow its log as it is at this moment.
-        needs: [tallyOf(currentTerm), 'configuration', entryOf(log.lastIndex)],
-        heard: [voteOf(currentTerm)],
-        lacks: [entryOf(log.lastIndex + 1)],
-      }];
+      this.role = [
+        {
+          text: resumes
+            ? `continues as leader of term ${currentTerm}`
+            : `becomes leader of term ${currentTerm}${votes.length === 0 ? '' : ` (votes: ${votes.toSorted((a, b) => a - b).join(', ')})`}`,
+          sets: ['role', leadOf(currentTerm)],
+          // The other nodes must follow its log as it is at this moment.
+          needs: [tallyOf(currentTerm), 'configuration', entryOf(log.lastIndex)],
+          heard: [voteOf(currentTerm)],
+          lacks: [entryOf(log.lastIndex + 1)],
+        },
+      ];
     },
     onLeaderNamed: ({ id, role, leader, currentTerm }) => {
       if (role !== 'follower' || leader === id) return;
@@ -148,21 +183,31 @@ class StepChanges {
       if (votedFor === null || votedFor === id) return;
       const vote = voteOf(currentTerm);
       const text = `votes for node ${votedFor}${currentTerm === previousTerm ? ` in term ${currentTerm}` : ''}`;
-      this.votes.push({ text, sets: [vote], needs: [vote], heard: [candidacyOf(currentTerm)], lacks: [entryOf(log.lastIndex + 1)] });
+      this.votes.push({
+        text,
+        sets: [vote],
+        needs: [vote],
+        heard: [candidacyOf(currentTerm)],
+        lacks: [entryOf(log.lastIndex + 1)],
+      });
     },
     onVoteCounted: (node, _voter, votes) => {
       const { role, currentTerm } = node;
       if (role !== 'candidate') return;
       const text = `now has ${tellTally(this.usedBy(node), votes, 'votes')}`;
-      this.votes = [{ text, sets: [tallyOf(currentTerm)], needs: [tallyOf(currentTerm)], heard: [voteOf(currentTerm)] }];
+      this.votes = [
+        { text, sets: [tallyOf(currentTerm)], needs: [tallyOf(currentTerm)], heard: [voteOf(currentTerm)] },
+      ];
     },
     onPreVotes: (node, votes) => {
       const { id, currentTerm } = node;
       const before = this.preVotes.get(id) ?? 0;
       this.preVotes.set(id, votes?.length ?? 0);
       if (votes === null || votes.length <= before) return;
-      const [text, needs] = before === 0 ? [`starts a pre-vote for term ${currentTerm + 1}`, []]
-        : [`now has ${tellTally(this.usedBy(node), votes, 'pre-votes')}`, ['preVotes']];
+      const [text, needs] =
+        before === 0
+          ? [`starts a pre-vote for term ${currentTerm + 1}`, []]
+          : [`now has ${tellTally(this.usedBy(node), votes, 'pre-votes')}`, ['preVotes']];
       this.votes.push({ text, sets: ['preVotes'], needs, heard: [] });
     },
     onLost: (_node, fromIndex, last) => this.remove(fromIndex, last),
@@ -175,30 +220,42 @@ class StepChanges {
       const kept = (view?.log.lastIndex ?? 0) - (view?.log.baseIndex ?? 0);
       const behind = kept === 0 ? '' : ` (keeps its log entries up to index ${view?.log.lastIndex ?? 0})`;
       const gone = kept === 0 ? Math.max(log.lastIndex, snapshot.index) : snapshot.index;
-      this.installed = [{
-        text: `installs ${tellSnapshot(snapshot)}${behind}`,
-        sets: ['snapshot', 'commit', ...entriesOf(1, gone)], needs: [], heard: [leadOf(currentTerm), 'snapshot'],
-      }];
+      this.installed = [
+        {
+          text: `installs ${tellSnapshot(snapshot)}${behind}`,
+          sets: ['snapshot', 'commit', ...entriesOf(1, gone)],
+          needs: [],
+          heard: [leadOf(currentTerm), 'snapshot'],
+        },
+      ];
     },
     onConfiguration: (_node, previous, used) => {
       const words = tellConfiguration(used);
       if (this.step === null || (used.index === previous.index && words === tellConfiguration(previous))) return;
-      const [text, where] = used.index < previous.index ? [`returns to the previous configuration (${words})`, previous.index]
-        : [`switches to a new configuration (${words})`, used.index];
+      const [text, where] =
+        used.index < previous.index
+          ? [`returns to the previous configuration (${words})`, previous.index]
+          : [`switches to a new configuration (${words})`, used.index];
       this.configuration.push({ text, sets: ['configuration'], needs: [entryOf(where)], heard: [] });
     },
     onCommit: (node) => {
       const { commitIndex, role, currentTerm } = node;
-      const counted = (this.step?.view.progress ?? []).filter(({ matchIndex }) => matchIndex >= commitIndex).map(({ id }) => matchOf(id));
+      const counted = (this.step?.view.progress ?? [])
+        .filter(({ matchIndex }) => matchIndex >= commitIndex)
+        .map(({ id }) => matchOf(id));
       // A leader has counted replicas; a follower hears of the commit from it.
-      const source = role === 'leader' ? { needs: [leadOf(currentTerm), 'configuration', entryOf(commitIndex), ...counted], heard: [] }
-        : { needs: [entryOf(commitIndex)], heard: ['commit'] };
+      const source =
+        role === 'leader'
+          ? { needs: [leadOf(currentTerm), 'configuration', entryOf(commitIndex), ...counted], heard: [] }
+          : { needs: [entryOf(commitIndex)], heard: ['commit'] };
       this.commit.push({ text: `commits up to index ${commitIndex}`, sets: ['commit'], ...source });
     },
     onTransfer: ({ role }, target, previous) => {
       if (target === null && (role !== 'leader' || this.roleBefore !== null)) return;
-      const text = target === null ? `gives up the leadership transfer to node ${previous ?? 'none'}`
-        : `starts to transfer leadership to node ${target} (accepts no writes until then)`;
+      const text =
+        target === null
+          ? `gives up the leadership transfer to node ${previous ?? 'none'}`
+          : `starts to transfer leadership to node ${target} (accepts no writes until then)`;
       this.transfer.push({ text, sets: ['transfer'], needs: ['role'], heard: [] });
     },
     onSnapshotTaken: (_node, { index, term }) => {
@@ -206,7 +263,8 @@ class StepChanges {
       this.snapshot.push({ text, sets: ['snapshot'], needs: ['commit', 'configuration'], heard: [] });
     },
     onProgress: (_node, follower, previous, matchIndex) => {
-      if (matchIndex !== previous) this.progress.push({ text: null, sets: [matchOf(follower)], needs: [], heard: [entryOf(matchIndex)] });
+      if (matchIndex !== previous)
+        this.progress.push({ text: null, sets: [matchOf(follower)], needs: [], heard: [entryOf(matchIndex)] });
     },
   };
 
@@ -247,7 +305,8 @@ class StepChanges {
 
   private tellAppended(entries: readonly LogEntry[], first: number): string {
     const [only] = entries;
-    if (entries.length === 1 && only !== undefined) return `appends entry ${first} (term ${only.term}, ${this.tellCommand(only.command)})`;
+    if (entries.length === 1 && only !== undefined)
+      return `appends entry ${first} (term ${only.term}, ${this.tellCommand(only.command)})`;
     return `appends entries ${first} to ${first + entries.length - 1} (terms ${entries.map(({ term }) => term).join(' ')})`;
   }
 }
@@ -257,7 +316,8 @@ function tellCandidate({ id, votedFor, currentTerm }: NodeView): Change {
   return {
     text: `becomes candidate of term ${currentTerm}${votes ? ' (votes for itself)' : ''}`,
     sets: ['term', 'role', candidacyOf(currentTerm), tallyOf(currentTerm), ...(votes ? [voteOf(currentTerm)] : [])],
-    needs: [voteOf(currentTerm)], heard: ['transfer'],
+    needs: [voteOf(currentTerm)],
+    heard: ['transfer'],
   };
 }
 
@@ -269,8 +329,18 @@ function tellFollower({ currentTerm }: NodeView, isRemoved: boolean, from: Role,
     return { text: `${what} (new term: ${currentTerm})`, sets: ['term', 'role'], needs: [], heard: ['term'] };
   }
   if (!isLeader) {
-    return { text: `gives up its candidacy in term ${currentTerm}`, sets: ['role'], needs: [], heard: [leadOf(currentTerm)] };
+    return {
+      text: `gives up its candidacy in term ${currentTerm}`,
+      sets: ['role'],
+      needs: [],
+      heard: [leadOf(currentTerm)],
+    };
   }
   const why = isRemoved ? 'it is no longer a voter' : 'it does not hear from a majority';
-  return { text: `steps down as leader of term ${currentTerm} because ${why}`, sets: ['role'], needs: ['configuration'], heard: [] };
+  return {
+    text: `steps down as leader of term ${currentTerm} because ${why}`,
+    sets: ['role'],
+    needs: ['configuration'],
+    heard: [],
+  };
 }

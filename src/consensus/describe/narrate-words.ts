@@ -12,39 +12,59 @@ import type { Value } from '../log/value.ts';
 export function tellCommand(command: Command | Request | null): string {
   if (command === null) return 'no-op';
   switch (command.type) {
-    case 'get': case 'put': case 'append': case 'delete': case 'compareAndSet': return tellOperation(command);
-    case 'openSession': return 'open a session';
+    case 'get':
+    case 'put':
+    case 'append':
+    case 'delete':
+    case 'compareAndSet':
+      return tellOperation(command);
+    case 'openSession':
+      return 'open a session';
     case 'inSession': {
       const { session, sequence, operation } = command;
       return `${tellOperation(operation)} as operation ${sequence} of session ${session}`;
     }
-    case 'configuration': return `configuration: ${tellConfiguration(command)}`;
+    case 'configuration':
+      return `configuration: ${tellConfiguration(command)}`;
     case 'read': {
       const { key, way, atLeast } = command;
       return `read ${key} (${way}${atLeast === 0 ? '' : `, at index ${atLeast} or later`})`;
     }
-    case 'addLearner': return `add node ${command.node} as a learner`;
-    case 'promoteLearner': return `promote learner ${command.node} to voter`;
-    case 'addVoter': return `add node ${command.node} as a voter`;
-    case 'removeNode': return `remove node ${command.node}`;
-    case 'changeVoters': return `change the voters to ${listOf('node', command.voters)}`;
-    case 'transferLeadership': return `transfer leadership to node ${command.to}`;
-    case 'takeSnapshot': return 'take a snapshot';
-    default: return unreachable(command);
+    case 'addLearner':
+      return `add node ${command.node} as a learner`;
+    case 'promoteLearner':
+      return `promote learner ${command.node} to voter`;
+    case 'addVoter':
+      return `add node ${command.node} as a voter`;
+    case 'removeNode':
+      return `remove node ${command.node}`;
+    case 'changeVoters':
+      return `change the voters to ${listOf('node', command.voters)}`;
+    case 'transferLeadership':
+      return `transfer leadership to node ${command.to}`;
+    case 'takeSnapshot':
+      return 'take a snapshot';
+    default:
+      return unreachable(command);
   }
 }
 
 function tellOperation(operation: Operation): string {
   switch (operation.type) {
-    case 'get': return `get ${operation.key}`;
-    case 'put': return `put ${operation.key}=${inWords(operation.value)}`;
-    case 'append': return `append ${inWords(operation.value)} to ${operation.key}`;
-    case 'delete': return `delete ${operation.key}`;
+    case 'get':
+      return `get ${operation.key}`;
+    case 'put':
+      return `put ${operation.key}=${inWords(operation.value)}`;
+    case 'append':
+      return `append ${inWords(operation.value)} to ${operation.key}`;
+    case 'delete':
+      return `delete ${operation.key}`;
     case 'compareAndSet': {
       const expected = operation.expected === null ? 'nothing' : inWords(operation.expected);
       return `set ${operation.key} from ${expected} to ${inWords(operation.value)}`;
     }
-    default: return unreachable(operation);
+    default:
+      return unreachable(operation);
   }
 }
 

@@ -26,8 +26,12 @@ export function picturesOf(contract: NodeContract, tellCommand: TellCommand): Pi
         journal.recover(recovered);
         journals.set(node, journal);
       },
-      persisted: (node, delta, _then, length) => { if (delta.length > 0) journals.get(node)?.write(delta, length); },
-      durable: (node, length) => { journals.get(node)?.durable(length); },
+      persisted: (node, delta, _then, length) => {
+        if (delta.length > 0) journals.get(node)?.write(delta, length);
+      },
+      durable: (node, length) => {
+        journals.get(node)?.durable(length);
+      },
     },
     draw(node, state) {
       const view = views.get(state) ?? contract.view(state);
@@ -108,18 +112,27 @@ class ConsensusPicture implements NodePicture {
 
   /** Whether it looks the same as another picture of the same life. */
   shows(other: ConsensusPicture): boolean {
-    return this.role === other.role && this.term === other.term && this.votedFor === other.votedFor
-      && this.leader === other.leader && this.commitIndex === other.commitIndex
-      && this.appliedIndex === other.appliedIndex && this.durableIndex === other.durableIndex
-      && this.snapshotIndex === other.snapshotIndex && this.lastIndex === other.lastIndex
-      && this.log === other.log && this.peers === other.peers && this.members === other.members;
+    return (
+      this.role === other.role &&
+      this.term === other.term &&
+      this.votedFor === other.votedFor &&
+      this.leader === other.leader &&
+      this.commitIndex === other.commitIndex &&
+      this.appliedIndex === other.appliedIndex &&
+      this.durableIndex === other.durableIndex &&
+      this.snapshotIndex === other.snapshotIndex &&
+      this.lastIndex === other.lastIndex &&
+      this.log === other.log &&
+      this.peers === other.peers &&
+      this.members === other.members
+    );
   }
 }
 
 const noPeers: readonly PeerPicture[] = [];
 
 function membersOf({ voters, oldVoters, learners }: ReturnType<NodeContract['members']>): readonly NodeId[] {
-  return [...new Set([...voters, ...oldVoters ?? [], ...learners])].sort((one, other) => one - other);
+  return [...new Set([...voters, ...(oldVoters ?? []), ...learners])].sort((one, other) => one - other);
 }
 
 /** Only entries from `lowestChange` on can differ from the previous picture. */

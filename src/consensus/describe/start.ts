@@ -31,20 +31,26 @@ export function tellStart(node: NodeView, before: EarlierLife | null): readonly 
 
 function startOf({ id, currentTerm, log, snapshot, configuration }: NodeView): string {
   const { firstIndex, lastIndex } = log;
-  const held = lastIndex < firstIndex ? 'an empty log' : `a log up to index ${lastIndex} of term ${log.termAt(lastIndex)}`;
+  const held =
+    lastIndex < firstIndex ? 'an empty log' : `a log up to index ${lastIndex} of term ${log.termAt(lastIndex)}`;
   const behind = snapshot === null ? '' : ` after ${tellSnapshot(snapshot)}`;
   const self = tellMembership(configuration, id);
   return `starts as a follower in term ${currentTerm} with ${held}${behind}${self === '' ? '' : ` (${self})`}`;
 }
 
 /** A node that has lost its term has lost its vote in that term too. */
-function lostVotes({ term, votedFor: oldVote }: EarlierLife, { id, currentTerm, votedFor }: NodeView): readonly Change[] {
+function lostVotes(
+  { term, votedFor: oldVote }: EarlierLife,
+  { id, currentTerm, votedFor }: NodeView,
+): readonly Change[] {
   const isLost = currentTerm < term || (currentTerm === term && oldVote !== null && votedFor !== oldVote);
   if (!isLost) return [];
   const terms: string[] = [];
   for (let lost = votedFor === null ? currentTerm : currentTerm + 1; lost <= term; lost++) terms.push(voteOf(lost));
-  const text = oldVote === null ? `has forgotten that it was in term ${term}`
-    : `has lost its vote for ${oldVote === id ? 'itself' : `node ${oldVote}`} in term ${term}`;
+  const text =
+    oldVote === null
+      ? `has forgotten that it was in term ${term}`
+      : `has lost its vote for ${oldVote === id ? 'itself' : `node ${oldVote}`} in term ${term}`;
   return [{ text, sets: terms, needs: terms, heard: [] }];
 }
 
@@ -54,7 +60,11 @@ function lostLog({ lastIndex, removedFrom, appendedFrom }: EarlierLife, { log }:
   if (from === Infinity) return [];
   const told: string[] = [];
   if (removedFrom !== null) {
-    told.push(removedFrom === lastIndex ? `has lost log entry ${removedFrom}` : `has lost log entries ${removedFrom} to ${lastIndex}`);
+    told.push(
+      removedFrom === lastIndex
+        ? `has lost log entry ${removedFrom}`
+        : `has lost log entries ${removedFrom} to ${lastIndex}`,
+    );
   }
   if (appendedFrom !== null) told.push(`has its old log entries from index ${appendedFrom} on again`);
   const entries = entriesOf(from, Math.max(lastIndex, log.lastIndex));

@@ -5,7 +5,8 @@ import { listOf } from '../../system-interface/words.ts';
 
 /** `voters 1, 2 and 3, learner 4`; while it is joint, `old voters 1, 2 and 3, new voters 3, 4 and 5`. */
 export function tellConfiguration({ voters, oldVoters, learners }: Configuration): string {
-  const all = oldVoters === null ? listOf('voter', voters) : `${listOf('old voter', oldVoters)}, ${listOf('new voter', voters)}`;
+  const all =
+    oldVoters === null ? listOf('voter', voters) : `${listOf('old voter', oldVoters)}, ${listOf('new voter', voters)}`;
   return `${all}${learners.length === 0 ? '' : `, ${listOf('learner', learners)}`}`;
 }
 

@@ -18,8 +18,7 @@ export type Operation =
   | { readonly type: 'append'; readonly key: string; readonly value: Value }
   | { readonly type: 'delete'; readonly key: string }
   /** Sets `value` if the key currently has the value `expected`. `null` means that the key must not exist. */
-  | { readonly type: 'compareAndSet'; readonly key: string;
-      readonly expected: Value | null; readonly value: Value };
+  | { readonly type: 'compareAndSet'; readonly key: string; readonly expected: Value | null; readonly value: Value };
 
 /** The ID of a session: the index of the entry that opened it. */
 export type SessionId = LogIndex;
@@ -34,11 +33,20 @@ export type Command =
    * session from 1. The client already has the answers to all operations below `unanswered`, so their results
    * can be deleted. diss. §6.3, ClientRequest.
    */
-  | { readonly type: 'inSession'; readonly session: SessionId; readonly sequence: number;
-      readonly unanswered: number; readonly operation: Operation }
+  | {
+      readonly type: 'inSession';
+      readonly session: SessionId;
+      readonly sequence: number;
+      readonly unanswered: number;
+      readonly operation: Operation;
+    }
   /** A new configuration of the cluster. Only leaders create this command. */
-  | { readonly type: 'configuration'; readonly voters: readonly NodeId[];
-      readonly oldVoters: readonly NodeId[] | null; readonly learners: readonly NodeId[] };
+  | {
+      readonly type: 'configuration';
+      readonly voters: readonly NodeId[];
+      readonly oldVoters: readonly NodeId[] | null;
+      readonly learners: readonly NodeId[];
+    };
 
 export type InSession = Command & { readonly type: 'inSession' };
 export type ConfigurationCommand = Command & { readonly type: 'configuration' };
@@ -55,9 +63,7 @@ export type ReadWay = 'readIndex' | 'lease' | 'follower' | 'stale';
  * The node must have applied at least the entries up to `atLeast`, which the client has already seen. 0 means
  * no condition. Only stale reads use it.
  */
-export type Read = {
-  readonly type: 'read'; readonly way: ReadWay; readonly key: string; readonly atLeast: LogIndex;
-};
+export type Read = { readonly type: 'read'; readonly way: ReadWay; readonly key: string; readonly atLeast: LogIndex };
 
 /** Requests of an operator. The answer is `ok` when the request is completed, or `fail` with a `Refusal`. */
 export type OperatorRequest =
@@ -96,30 +102,43 @@ export interface Result {
 export function hashCommand(command: Command | null): number {
   if (command === null) return 0;
   switch (command.type) {
-    case 'openSession': return hashText('openSession');
+    case 'openSession':
+      return hashText('openSession');
     case 'inSession': {
       const { session, sequence, unanswered, operation } = command;
       const asked = hashWords(hashWords(session, sequence), unanswered);
       return hashWords(asked, hashOperation(operation));
     }
-    case 'configuration': return hashConfiguration(command);
-    case 'get': case 'put': case 'append': case 'delete': case 'compareAndSet': return hashOperation(command);
-    default: return unreachable(command);
+    case 'configuration':
+      return hashConfiguration(command);
+    case 'get':
+    case 'put':
+    case 'append':
+    case 'delete':
+    case 'compareAndSet':
+      return hashOperation(command);
+    default:
+      return unreachable(command);
   }
 }
 
 function hashOperation(operation: Operation): number {
   const key = hashText(operation.key);
   switch (operation.type) {
-    case 'get': return hashWords(1, key);
-    case 'put': return hashWords(hashWords(2, key), hashValue(operation.value));
-    case 'append': return hashWords(hashWords(3, key), hashValue(operation.value));
-    case 'delete': return hashWords(4, key);
+    case 'get':
+      return hashWords(1, key);
+    case 'put':
+      return hashWords(hashWords(2, key), hashValue(operation.value));
+    case 'append':
+      return hashWords(hashWords(3, key), hashValue(operation.value));
+    case 'delete':
+      return hashWords(4, key);
     case 'compareAndSet': {
       const expected = operation.expected === null ? 0 : hashValue(operation.expected);
       return hashWords(hashWords(hashWords(5, key), expected), hashValue(operation.value));
     }
-    default: return unreachable(operation);
+    default:
+      return unreachable(operation);
   }
 }
 
@@ -130,11 +149,20 @@ function hashOperation(operation: Operation): number {
 export function commandBytes(command: Command | null): number {
   if (command === null) return 1;
   switch (command.type) {
-    case 'openSession': return 1;
-    case 'inSession': return 13 + operationBytes(command.operation);
-    case 'configuration': return configurationBytes(command);
-    case 'get': case 'put': case 'append': case 'delete': case 'compareAndSet': return operationBytes(command);
-    default: return unreachable(command);
+    case 'openSession':
+      return 1;
+    case 'inSession':
+      return 13 + operationBytes(command.operation);
+    case 'configuration':
+      return configurationBytes(command);
+    case 'get':
+    case 'put':
+    case 'append':
+    case 'delete':
+    case 'compareAndSet':
+      return operationBytes(command);
+    default:
+      return unreachable(command);
   }
 }
 
@@ -146,14 +174,17 @@ export function configurationBytes({ voters, oldVoters, learners }: Configuratio
 function operationBytes(operation: Operation): number {
   switch (operation.type) {
     case 'get':
-    case 'delete': return 1 + operation.key.length;
+    case 'delete':
+      return 1 + operation.key.length;
     case 'put':
-    case 'append': return 1 + operation.key.length + valueBytes(operation.value);
+    case 'append':
+      return 1 + operation.key.length + valueBytes(operation.value);
     case 'compareAndSet': {
       const expected = operation.expected === null ? 0 : valueBytes(operation.expected);
       return 1 + operation.key.length + expected + valueBytes(operation.value);
     }
-    default: return unreachable(operation);
+    default:
+      return unreachable(operation);
   }
 }
 

@@ -35,7 +35,7 @@ export function isVoter({ voters, oldVoters }: Configuration, node: NodeId): boo
 
 /** All nodes to which a leader replicates, in ascending order. */
 export function membersOf({ voters, oldVoters, learners }: Configuration): readonly NodeId[] {
-  return ascending([...new Set([...voters, ...oldVoters ?? [], ...learners])]);
+  return ascending([...new Set([...voters, ...(oldVoters ?? []), ...learners])]);
 }
 
 export function ascending(nodes: readonly NodeId[]): readonly NodeId[] {

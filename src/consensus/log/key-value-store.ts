@@ -33,16 +33,21 @@ export class KeyValueStore {
   /** Executes `command` and returns its result. */
   apply(command: Operation): Outcome {
     switch (command.type) {
-      case 'get': return this.get(command.key);
-      case 'put': return this.put(command.key, command.value);
-      case 'append': return this.append(command.key, command.value);
-      case 'delete': return this.remove(command.key);
+      case 'get':
+        return this.get(command.key);
+      case 'put':
+        return this.put(command.key, command.value);
+      case 'append':
+        return this.append(command.key, command.value);
+      case 'delete':
+        return this.remove(command.key);
       case 'compareAndSet': {
         if (!this.rules.isExpected(this.get(command.key), command.expected)) return false;
         this.put(command.key, command.value);
         return true;
       }
-      default: return unreachable(command);
+      default:
+        return unreachable(command);
     }
   }
 

@@ -107,7 +107,10 @@ export interface SettingsProblem {
 /** The highest value of a time setting: one hour. */
 export const LONGEST_US = 3_600_000_000;
 
-type IntegerSetting = Exclude<keyof RaftSettings, 'noOp' | 'preVote' | 'checkQuorum' | 'leaseReads' | 'voters' | 'learners'>;
+type IntegerSetting = Exclude<
+  keyof RaftSettings,
+  'noOp' | 'preVote' | 'checkQuorum' | 'leaseReads' | 'voters' | 'learners'
+>;
 
 /** The settings that are integers, each with its lowest and highest value. */
 export const settingRanges: readonly (readonly [name: IntegerSetting, min: number, max: number])[] = [
@@ -134,11 +137,15 @@ export function checkSettings(settings: RaftSettings): readonly SettingsProblem[
   const problems: SettingsProblem[] = [];
   for (const [name, min, max] of settingRanges) {
     const value = settings[name] ?? min;
-    if (!Number.isInteger(value) || value < min || value > max) problems.push({ path: name, problem: rangeProblem(name) });
+    if (!Number.isInteger(value) || value < min || value > max)
+      problems.push({ path: name, problem: rangeProblem(name) });
   }
   const { electionTimeoutMinUs, electionTimeoutMaxUs, heartbeatUs } = settings;
   if (electionTimeoutMaxUs < electionTimeoutMinUs) {
-    problems.push({ path: 'electionTimeoutMaxUs', problem: `must not be below electionTimeoutMinUs (${electionTimeoutMinUs})` });
+    problems.push({
+      path: 'electionTimeoutMaxUs',
+      problem: `must not be below electionTimeoutMinUs (${electionTimeoutMinUs})`,
+    });
   }
   if (heartbeatUs >= electionTimeoutMinUs) {
     const problem = `must be below electionTimeoutMinUs (${electionTimeoutMinUs}), otherwise followers start elections while the leader works`;
@@ -157,7 +164,8 @@ function checkLeases(settings: RaftSettings, problems: SettingsProblem[]): void 
     problems.push({ path: 'maxClockDriftPpm', problem });
   }
   if (!checkQuorum) {
-    const problem = 'must be true if leaseReads is true: a lease relies on voters that ignore candidates while they hear the leader';
+    const problem =
+      'must be true if leaseReads is true: a lease relies on voters that ignore candidates while they hear the leader';
     problems.push({ path: 'checkQuorum', problem });
   }
 }
@@ -172,7 +180,8 @@ function checkMembers({ voters, learners }: RaftSettings, problems: SettingsProb
   if (voters !== null && !isAscending(voters)) {
     problems.push({ path: 'voters', problem: 'must be in ascending order, without duplicates' });
   }
-  if (!isAscending(learners)) problems.push({ path: 'learners', problem: 'must be in ascending order, without duplicates' });
+  if (!isAscending(learners))
+    problems.push({ path: 'learners', problem: 'must be in ascending order, without duplicates' });
   const both = learners.find((learner) => voters?.includes(learner));
   if (both !== undefined) problems.push({ path: 'learners', problem: `must not name node ${both}, which is a voter` });
 }

@@ -11,9 +11,7 @@ import type { LogIndex, Term } from './position.ts';
 import type { Value } from './value.ts';
 
 /** A part of the state machine's state. */
-export type Piece =
-  | { readonly type: 'slot'; readonly key: string; readonly value: Value }
-  | SessionPiece;
+export type Piece = { readonly type: 'slot'; readonly key: string; readonly value: Value } | SessionPiece;
 
 export interface SessionPiece {
   readonly type: 'session';

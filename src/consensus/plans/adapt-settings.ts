@@ -27,13 +27,18 @@ export function adaptSettings({ settings: json, pace }: DrawnSettings, fixed: Fi
   return { settings: { ...merged, ...timeouts, ...leases }, pace: paceFor(pace, drawn, timeouts.electionTimeoutMinUs) };
 }
 
-type Timeouts = Pick<RaftSettings, 'electionTimeoutMinUs' | 'electionTimeoutMaxUs' | 'heartbeatUs' | 'sessionTimeoutUs'>;
+type Timeouts = Pick<
+  RaftSettings,
+  'electionTimeoutMinUs' | 'electionTimeoutMaxUs' | 'heartbeatUs' | 'sessionTimeoutUs'
+>;
 
 /** Timeouts that are not fixed keep their drawn proportions to the fixed ones. */
 function adaptTimeouts(drawn: RaftSettings, wanted: RaftSettings, isFixed: IsFixed): Timeouts {
   const timeout = (name: keyof Timeouts, reference: keyof Timeouts, referenceUs: Micros): Micros =>
-    (isFixed(name) ? wanted[name] : inProportion(drawn[name], drawn[reference], referenceUs));
-  const electionTimeoutMinUs = isFixed('electionTimeoutMinUs') ? wanted.electionTimeoutMinUs : shortestTimeout(drawn, wanted, isFixed);
+    isFixed(name) ? wanted[name] : inProportion(drawn[name], drawn[reference], referenceUs);
+  const electionTimeoutMinUs = isFixed('electionTimeoutMinUs')
+    ? wanted.electionTimeoutMinUs
+    : shortestTimeout(drawn, wanted, isFixed);
   const electionTimeoutMaxUs = timeout('electionTimeoutMaxUs', 'electionTimeoutMinUs', electionTimeoutMinUs);
   return {
     electionTimeoutMinUs,
@@ -67,7 +72,9 @@ type Leases = Pick<RaftSettings, 'leaseReads' | 'checkQuorum' | 'maxClockDriftPp
  * switched off a setting that they need.
  */
 function adaptLeases(wanted: RaftSettings, isFixed: IsFixed, isAsked: boolean): Leases {
-  const isImpossible = (isFixed('checkQuorum') && !wanted.checkQuorum) || (isFixed('maxClockDriftPpm') && wanted.maxClockDriftPpm === null);
+  const isImpossible =
+    (isFixed('checkQuorum') && !wanted.checkQuorum) ||
+    (isFixed('maxClockDriftPpm') && wanted.maxClockDriftPpm === null);
   const leaseReads = isFixed('leaseReads') ? wanted.leaseReads : isAsked || (wanted.leaseReads && !isImpossible);
   return {
     leaseReads,

@@ -51,7 +51,9 @@ export function typedSettings(input: unknown): RaftSettings | null {
 const record = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('hardState'), term: count, votedFor: position.nullable() }),
   z.strictObject({
-    type: z.literal('append'), index: position, entry: z.strictObject({ term: position, command: command.nullable() }),
+    type: z.literal('append'),
+    index: position,
+    entry: z.strictObject({ term: position, command: command.nullable() }),
   }),
   z.strictObject({ type: z.literal('truncate'), fromIndex: position }),
 ]);
@@ -62,10 +64,7 @@ export function parseSettings(input: unknown): Parsed<RaftSettings> {
   const problems = checkSettings(parsed.value);
   if (problems.length === 0) return parsed;
   const found = new Map(Object.entries(parsed.value));
-  return {
-    ok: false,
-    problems: problems.map(({ path, problem }) => ({ path, problem, value: found.get(path) })),
-  };
+  return { ok: false, problems: problems.map(({ path, problem }) => ({ path, problem, value: found.get(path) })) };
 }
 
 export function parseCommand(input: unknown): Parsed<Request> {
@@ -84,7 +83,11 @@ export function checkPlan({ nodes, workload }: Plan, ofRaft: RaftSettings): read
   const check = (list: readonly NodeId[], path: string): void => {
     for (const [i, node] of list.entries()) {
       if (nodes.includes(node)) continue;
-      problems.push({ path: `${path}[${i}]`, problem: `must be one of the nodes of the Plan, ${nodes.join(', ')}`, value: node });
+      problems.push({
+        path: `${path}[${i}]`,
+        problem: `must be one of the nodes of the Plan, ${nodes.join(', ')}`,
+        value: node,
+      });
     }
   };
   check(voters ?? [], 'plan.settings.voters');
@@ -102,9 +105,7 @@ export function checkPlan({ nodes, workload }: Plan, ofRaft: RaftSettings): read
 }
 
 /** Parses the records, and checks that one node could have written them in this order. */
-export function parseJournal(
-  input: readonly unknown[], nodes: readonly NodeId[],
-): Parsed<readonly JournalRecord[]> {
+export function parseJournal(input: readonly unknown[], nodes: readonly NodeId[]): Parsed<readonly JournalRecord[]> {
   const journal = new WrittenJournal(nodes);
   return parsedEach(input, parseRecord, (written) => journal.problem(written));
 }

@@ -20,7 +20,10 @@ export const READING: NonNullable<Profile<Raft>['swarm']> = {
     const clients = stream.between(3, 6);
     const medianUs = Math.max(2 * clients * roundUs, Math.floor(reactionUs / stream.pick([10, 30])));
     return {
-      ...usual, clients, attempts: 8, attemptsPerNode: stream.pick([1, 30]),
+      ...usual,
+      clients,
+      attempts: 8,
+      attemptsPerNode: stream.pick([1, 30]),
       timeoutUs: Math.max(6 * roundUs, Math.floor(reactionUs / stream.pick([2, 5, 10]))),
       backoffUs: Math.max(oneWayUs, Math.floor(reactionUs / 20)),
       pace: paceAround(medianUs),
@@ -28,20 +31,38 @@ export const READING: NonNullable<Profile<Raft>['swarm']> = {
   },
 };
 
-export const HANDOVERS: readonly OperatorMix['does'][] = [['transfer'], ['transfer', 'transfer', 'transfer', 'add-voter', 'remove-voter']];
+export const HANDOVERS: readonly OperatorMix['does'][] = [
+  ['transfer'],
+  ['transfer', 'transfer', 'transfer', 'add-voter', 'remove-voter'],
+];
 
 type Ways = readonly ('log' | ReadWay)[];
 
 /** How clients read in runs without leases. Some also write and read their own writes; others only read. */
-const WITHOUT_LEASES: readonly Ways[] = [['readIndex'], ['readIndex', 'follower', 'follower'], ['log', 'follower', 'follower', 'stale']];
+const WITHOUT_LEASES: readonly Ways[] = [
+  ['readIndex'],
+  ['readIndex', 'follower', 'follower'],
+  ['log', 'follower', 'follower', 'stale'],
+];
 
-const WITH_LEASES: readonly Ways[] = [['lease', 'log'], ['lease', 'log', 'follower'], ['lease', 'lease', 'readIndex']];
+const WITH_LEASES: readonly Ways[] = [
+  ['lease', 'log'],
+  ['lease', 'log', 'follower'],
+  ['lease', 'lease', 'readIndex'],
+];
 
 export function drawReadingMix(
-  stream: Stream, nodes: readonly NodeId[], size: number, settings: RaftSettings,
+  stream: Stream,
+  nodes: readonly NodeId[],
+  size: number,
+  settings: RaftSettings,
 ): { readonly [part: string]: Json } {
   return {
-    ...drawMix(stream, nodes, size, settings), keys: 1, readPpm: 500_000, sessions: false, readersOnlyRead: true,
+    ...drawMix(stream, nodes, size, settings),
+    keys: 1,
+    readPpm: 500_000,
+    sessions: false,
+    readersOnlyRead: true,
     reads: stream.pick(settings.leaseReads ? WITH_LEASES : WITHOUT_LEASES),
     operator: { voters: settings.voters ?? nodes.slice(0, size), does: stream.pick(HANDOVERS) },
   };
@@ -58,8 +79,12 @@ export function withLeases(stream: Stream, settings: RaftSettings): Json {
   const longer = stream.pick([1, 4]);
   const electionTimeoutMinUs = longer * settings.electionTimeoutMinUs;
   return {
-    ...settings, electionTimeoutMinUs, electionTimeoutMaxUs: Math.floor((electionTimeoutMinUs * stream.pick([11, 15])) / 10),
+    ...settings,
+    electionTimeoutMinUs,
+    electionTimeoutMaxUs: Math.floor((electionTimeoutMinUs * stream.pick([11, 15])) / 10),
     heartbeatUs: longer * settings.heartbeatUs,
-    checkQuorum: true, leaseReads: true, maxClockDriftPpm: MOST_DRIFT_PPM,
+    checkQuorum: true,
+    leaseReads: true,
+    maxClockDriftPpm: MOST_DRIFT_PPM,
   };
 }

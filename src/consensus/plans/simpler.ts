@@ -24,8 +24,10 @@ export const raftSimplifications: readonly Simplification[] = [
     name: 'no CheckQuorum',
     apply: (plan) => without(plan, { checkQuorum: false, leaseReads: false, maxClockDriftPpm: null }, 'lease'),
   },
-  ...USUAL.map((name): Simplification =>
-    ({ name: `usual ${name}`, apply: (plan) => withSettings(plan, { [name]: defaultSettings[name] }) })),
+  ...USUAL.map((name): Simplification => ({
+    name: `usual ${name}`,
+    apply: (plan) => withSettings(plan, { [name]: defaultSettings[name] }),
+  })),
 ];
 
 /** Removes the node from the members, and from the voters that the operator knows. */
@@ -36,19 +38,28 @@ export function withoutNode(plan: Plan, node: NodeId): Plan {
 /** Renames the nodes in the settings, in the mix and in the commands of `request` faults. */
 export function renamedPlan(plan: Plan, newName: (node: NodeId) => NodeId): Plan {
   const renamed = (node: Json): Json => (typeof node === 'number' ? newName(node) : node);
-  const inCommand = (command: Json): Json => Object.fromEntries(Object.entries(members(command)).map(([name, member]) => {
-    if (name === 'voters' && Array.isArray(member)) return [name, member.map(renamed)];
-    return [name, name === 'node' || name === 'to' ? renamed(member) : member];
-  }));
+  const inCommand = (command: Json): Json =>
+    Object.fromEntries(
+      Object.entries(members(command)).map(([name, member]) => {
+        if (name === 'voters' && Array.isArray(member)) return [name, member.map(renamed)];
+        return [name, name === 'node' || name === 'to' ? renamed(member) : member];
+      }),
+    );
   const faults = plan.faults.map((fault) =>
-    (fault.type !== 'request' ? fault : { ...fault, command: inCommand(fault.command) }));
+    fault.type !== 'request' ? fault : { ...fault, command: inCommand(fault.command) },
+  );
   return withNodeLists({ ...plan, faults }, (nodes) => nodes.map(renamed));
 }
 
 /** Changes the lists of members in the settings, and the list of voters that the operator knows. */
 function withNodeLists(plan: Plan, change: (nodes: readonly Json[]) => readonly Json[]): Plan {
-  const changed = (value: Json): Members => Object.fromEntries(Object.entries(members(value)).map(([name, member]) =>
-    [name, (name === 'voters' || name === 'learners') && Array.isArray(member) ? change(member) : member]));
+  const changed = (value: Json): Members =>
+    Object.fromEntries(
+      Object.entries(members(value)).map(([name, member]) => [
+        name,
+        (name === 'voters' || name === 'learners') && Array.isArray(member) ? change(member) : member,
+      ]),
+    );
   const { operator = null } = members(plan.workload.mix);
   const settings = changed(plan.settings);
   return withMix({ ...plan, settings }, operator === null ? {} : { operator: changed(operator) });
@@ -71,7 +82,8 @@ function withSettings(plan: Plan, changed: Partial<RaftSettings>): Plan {
 function without(plan: Plan, changed: Partial<RaftSettings>, way: string): Plan {
   const { reads } = members(plan.workload.mix);
   const others = Array.isArray(reads) ? reads.filter((other: Json) => other !== way) : [];
-  const mix = Array.isArray(reads) && others.length < reads.length ? { reads: others.length === 0 ? ['log'] : others } : {};
+  const mix =
+    Array.isArray(reads) && others.length < reads.length ? { reads: others.length === 0 ? ['log'] : others } : {};
   return withMix(withSettings(plan, changed), mix);
 }
 

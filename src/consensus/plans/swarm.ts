@@ -23,7 +23,13 @@ export const raftSwarm: SystemSwarm<Raft> = {
   attacks: drawAttacksOf(allAttacks),
   // All settings that do not determine how long something waits.
   exchangeable: [
-    'maxBatchEntries', 'maxBatchBytes', 'maxInFlight', 'preVote', 'checkQuorum', 'snapshotEntries', 'snapshotChunkBytes',
+    'maxBatchEntries',
+    'maxBatchBytes',
+    'maxInFlight',
+    'preVote',
+    'checkQuorum',
+    'snapshotEntries',
+    'snapshotChunkBytes',
   ],
   adapt: adaptSettings,
   mostDriftPpm: ({ leaseReads, maxClockDriftPpm }) => (leaseReads ? maxClockDriftPpm : null),
@@ -85,13 +91,20 @@ const PAPER = { preVote: false, checkQuorum: false };
  * bugs that they reveal.
  */
 const EXTENSIONS: readonly Pick<RaftSettings, 'preVote' | 'checkQuorum'>[] = [
-  PAPER, PAPER, PAPER,
+  PAPER,
+  PAPER,
+  PAPER,
   { preVote: true, checkQuorum: false },
   { preVote: false, checkQuorum: true },
   { preVote: true, checkQuorum: true },
 ];
 
-export function drawMix(stream: Stream, nodes: readonly NodeId[], size: number, settings: RaftSettings): { readonly [part: string]: Json } {
+export function drawMix(
+  stream: Stream,
+  nodes: readonly NodeId[],
+  size: number,
+  settings: RaftSettings,
+): { readonly [part: string]: Json } {
   return {
     keys: stream.pick([1, 3, 10]),
     readPpm: stream.pick([100_000, 300_000, 600_000]),
@@ -105,17 +118,36 @@ type Ways = readonly ('log' | ReadWay)[];
 
 /** How clients read. Each client uses the next way in the list, starting over at the end. */
 const WITHOUT_LEASES: readonly Ways[] = [
-  ['log'], ['readIndex'], ['readIndex', 'log'], ['follower', 'readIndex'], ['stale', 'log'], ['stale', 'follower'],
+  ['log'],
+  ['readIndex'],
+  ['readIndex', 'log'],
+  ['follower', 'readIndex'],
+  ['stale', 'log'],
+  ['stale', 'follower'],
 ];
 
-const WITH_LEASES: readonly Ways[] = [['lease'], ['lease', 'log'], ['lease', 'readIndex'], ['lease', 'follower', 'stale']];
+const WITH_LEASES: readonly Ways[] = [
+  ['lease'],
+  ['lease', 'log'],
+  ['lease', 'readIndex'],
+  ['lease', 'follower', 'stale'],
+];
 
 /** What the operator does: single-server changes, joint consensus or both, or mostly transfers. */
 export const OPERATORS: readonly OperatorMix['does'][] = [
   ['add-voter', 'remove-voter', 'add-voter', 'remove-voter', 'transfer'],
   ['add-learner', 'promote-learner', 'promote-learner', 'remove-voter', 'snapshot'],
   ['replace-voter', 'change-voters', 'change-voters', 'transfer'],
-  ['add-learner', 'promote-learner', 'add-voter', 'remove-voter', 'replace-voter', 'change-voters', 'transfer', 'snapshot'],
+  [
+    'add-learner',
+    'promote-learner',
+    'add-voter',
+    'remove-voter',
+    'replace-voter',
+    'change-voters',
+    'transfer',
+    'snapshot',
+  ],
   ['transfer', 'transfer', 'snapshot'],
 ];
 

@@ -37,7 +37,7 @@ type Found = Pick<AdapterCheck, 'seen'> & { readonly problem: string };
 export function* checkAdapter(system: System, seeds = 20): Generator<AdapterCheck, void> {
   for (const { find, ...check } of CHECKS) {
     const found = attempt(find, system, seeds);
-    yield { ...check, ...found ?? { problem: null } };
+    yield { ...check, ...(found ?? { problem: null }) };
     if (found?.problem.includes(EndlessLoop.name) === true) return;
   }
 }
@@ -47,14 +47,20 @@ function attempt(find: Find, system: System, seeds: number): Found | null {
   try {
     return find(system, seeds);
   } catch (error) {
-    return { problem: error instanceof Error ? `The library threw ${error.name}: ${error.message}` : 'The library threw something that is not an error.' };
+    return {
+      problem:
+        error instanceof Error
+          ? `The library threw ${error.name}: ${error.message}`
+          : 'The library threw something that is not an error.',
+    };
   }
 }
 
 const CHECKS: readonly Check[] = [
   {
     name: 'a cluster without faults elects a leader and answers its clients',
-    advice: 'Look at the timeline of this run. Usually something that the library requested is not carried out, or a message is not passed on.',
+    advice:
+      'Look at the timeline of this run. Usually something that the library requested is not carried out, or a message is not passed on.',
     find: violating('calm', () => true),
   },
   {
@@ -64,12 +70,14 @@ const CHECKS: readonly Check[] = [
   },
   {
     name: 'equal events give equal results',
-    advice: 'Take all random numbers and times from the host, use no threads, and never depend on the order of a hash map. If that is impossible, declare that runs are not repeatable.',
+    advice:
+      'Take all random numbers and times from the host, use no threads, and never depend on the order of a hash map. If that is impossible, declare that runs are not repeatable.',
     find: notRepeatable,
   },
   {
     name: 'it works without randomness',
-    advice: 'Shrunk cases have no randomness: they have no seed, and the random numbers of the host are the same in each run. Use these numbers.',
+    advice:
+      'Shrunk cases have no randomness: they have no seed, and the random numbers of the host are the same in each run. Use these numbers.',
     find: needsRandomness,
   },
   {
@@ -79,7 +87,8 @@ const CHECKS: readonly Check[] = [
   },
   {
     name: 'it stores what a message promises before it sends the message',
-    advice: 'Send votes and acknowledgements only after the write that they depend on is durable: in its callback, or after writeAndWait.',
+    advice:
+      'Send votes and acknowledgements only after the write that they depend on is durable: in its callback, or after writeAndWait.',
     find: violating('crashes', ({ checker }) => checker === 'persist-before-send'),
   },
   {
@@ -89,7 +98,8 @@ const CHECKS: readonly Check[] = [
   },
   {
     name: 'it starts again from every prefix of its journal',
-    advice: 'Restore the term, the vote, the snapshot and the entries, in this order, and begin to apply entries after the snapshot.',
+    advice:
+      'Restore the term, the vote, the snapshot and the entries, in this order, and begin to apply entries after the snapshot.',
     find: cannotRestart,
   },
   {
@@ -109,7 +119,9 @@ function caseOf(system: System, profile: string, seed: number): Case {
 function violating(profile: string, isSought: (violation: Violation) => boolean): Find {
   return (system, seeds) => {
     for (let seed = 0; seed < seeds; seed++) {
-      const found = run(caseOf(system, profile, seed), system).violations.find((violation) => isSought(violation) || violation.signature.includes(EndlessLoop.name));
+      const found = run(caseOf(system, profile, seed), system).violations.find(
+        (violation) => isSought(violation) || violation.signature.includes(EndlessLoop.name),
+      );
       if (found !== undefined) return { problem: found.message, seen: { seed, profile } };
     }
     return null;
@@ -128,11 +140,17 @@ function notRepeatable(system: System, seeds: number): Found | null {
     return { problem: `Two runs of the same case are different.${where}`, seen: { seed, profile: 'default' } };
   }
   if (first === null || run(caseOf(system, 'default', 0), system).digest === first.digest) return null;
-  return { problem: 'A run is different after other runs: something survives from one run to the next.', seen: { seed: 0, profile: 'default' } };
+  return {
+    problem: 'A run is different after other runs: something survives from one run to the next.',
+    seen: { seed: 0, profile: 'default' },
+  };
 }
 
 function needsRandomness(system: System): Found | null {
-  const [violation] = run({ ...caseOf(system, 'calm', 0), choices: { fallback: 'still', overrides: {} } }, system).violations;
+  const [violation] = run(
+    { ...caseOf(system, 'calm', 0), choices: { fallback: 'still', overrides: {} } },
+    system,
+  ).violations;
   return violation === undefined ? null : { problem: violation.message };
 }
 
@@ -143,11 +161,15 @@ function changedMessage(system: System, seeds: number): Found | null {
     return effects;
   };
   const { protocol } = system;
-  const strict: System = { ...system, protocol: { ...protocol, step: (state, event) => frozen(protocol.step(state, event)) } };
+  const strict: System = {
+    ...system,
+    protocol: { ...protocol, step: (state, event) => frozen(protocol.step(state, event)) },
+  };
   for (let seed = 0; seed < seeds; seed++) {
     const testCase = caseOf(system, 'default', seed);
     const thrown = run(testCase, strict).violations.find(({ checker }) => checker === 'no-exception');
-    if (thrown !== undefined && run(testCase, system).violations.length === 0) return { problem: thrown.message, seen: { seed, profile: 'default' } };
+    if (thrown !== undefined && run(testCase, system).violations.length === 0)
+      return { problem: thrown.message, seen: { seed, profile: 'default' } };
   }
   return null;
 }
@@ -164,8 +186,13 @@ function commitsAhead(system: System, seeds: number): Found | null {
   const watch: Watcher = () => ({
     stepped(node, _event, _effects, state) {
       if (!(state instanceof HostedNode) || state.commitAhead === 0) return;
-      const { log: { lastIndex }, commitAhead } = state;
-      problems.push(`Node ${node} reported the commit index ${lastIndex + commitAhead}, but the log that it had written ended at index ${lastIndex}.`);
+      const {
+        log: { lastIndex },
+        commitAhead,
+      } = state;
+      problems.push(
+        `Node ${node} reported the commit index ${lastIndex + commitAhead}, but the log that it had written ended at index ${lastIndex}.`,
+      );
     },
   });
   for (let seed = 0; seed < seeds; seed++) {
@@ -182,15 +209,23 @@ function cannotRestart(system: System, seeds: number): Found | null {
     const testCase = caseOf(system, 'default', seed);
     const journals = new Map<NodeId, unknown[]>();
     const watch = (): Observer => ({
-      booted: (node, _state, recovered) => { journals.set(node, recovered.filter((record) => !isDamaged(record))); },
-      persisted: (node, delta) => { journals.get(node)?.push(...delta); },
+      booted: (node, _state, recovered) => {
+        journals.set(
+          node,
+          recovered.filter((record) => !isDamaged(record)),
+        );
+      },
+      persisted: (node, delta) => {
+        journals.get(node)?.push(...delta);
+      },
     });
     run(testCase, system, [watch]);
     for (const [node, records] of journals) {
       // A node that never joined has written nothing.
       for (let length = 0; length <= records.length; length += Math.max(1, Math.ceil(records.length / PREFIXES))) {
         const problem = restartProblem(system, testCase, node, records.slice(0, length));
-        if (problem !== null) return { problem: `Node ${node} does not start from the first ${length} writes of its journal: ${problem}` };
+        if (problem !== null)
+          return { problem: `Node ${node} does not start from the first ${length} writes of its journal: ${problem}` };
       }
     }
   }
@@ -208,7 +243,13 @@ function restartProblem(system: System, { plan }: Case, id: NodeId, recovered: r
   const raft = typedSettings(plan.settings);
   if (!settings.ok || raft === null) return null;
   try {
-    const node = new LonelyNode(system.protocol, { id, nodes: plan.nodes, settings: settings.value, recovered, drawSeed: () => A_SEED });
+    const node = new LonelyNode(system.protocol, {
+      id,
+      nodes: plan.nodes,
+      settings: settings.value,
+      recovered,
+      drawSeed: () => A_SEED,
+    });
     const { state } = node;
     const problem = state instanceof HostedNode ? forgotten(state) : null;
     node.run(3 * raft.electionTimeoutMaxUs);
@@ -223,7 +264,8 @@ function restartProblem(system: System, { plan }: Case, id: NodeId, recovered: r
 function forgotten({ disk, library, log }: HostedNode): string | null {
   const { term, vote, commit } = library.status();
   if (term < disk.term) return `it is in term ${term}, but its disk says term ${disk.term}`;
-  if (term === disk.term && vote !== disk.vote) return `its vote is ${vote ?? 'none'}, but its disk says ${disk.vote ?? 'none'}`;
+  if (term === disk.term && vote !== disk.vote)
+    return `its vote is ${vote ?? 'none'}, but its disk says ${disk.vote ?? 'none'}`;
   return commit > log.lastIndex ? `it has committed index ${commit} of a log that ends at ${log.lastIndex}` : null;
 }
 
@@ -240,15 +282,29 @@ function wrongTimeout(system: System): Found | null {
   const waits = new Set<number>();
   for (let i = 0; i < TIMEOUTS; i++) {
     const settings = isPlain(parsed.value) ? { ...parsed.value } : parsed.value;
-    const node = new LonelyNode(system.protocol, { id: 1, nodes: plan.nodes, settings, recovered: [], drawSeed: () => A_SEED * (i + 1) });
-    const isOver = node.run(4 * electionTicks * tickUs, () => node.sent.has('requestVote') || node.sent.has('requestPreVote'));
+    const node = new LonelyNode(system.protocol, {
+      id: 1,
+      nodes: plan.nodes,
+      settings,
+      recovered: [],
+      drawSeed: () => A_SEED * (i + 1),
+    });
+    const isOver = node.run(
+      4 * electionTicks * tickUs,
+      () => node.sent.has('requestVote') || node.sent.has('requestPreVote'),
+    );
     const ticks = node.nowUs / tickUs;
     node.stop();
-    if (!isOver) return { problem: `A node that hears from nobody did not start an election within ${4 * electionTicks} ticks.` };
+    if (!isOver)
+      return { problem: `A node that hears from nobody did not start an election within ${4 * electionTicks} ticks.` };
     if (ticks < electionTicks - 1 || ticks > 2 * electionTicks + 1) {
-      return { problem: `A node that hears from nobody started an election after ${Math.round(ticks)} ticks, but the election timeout is ${electionTicks} ticks.` };
+      return {
+        problem: `A node that hears from nobody started an election after ${Math.round(ticks)} ticks, but the election timeout is ${electionTicks} ticks.`,
+      };
     }
     waits.add(node.nowUs);
   }
-  return waits.size > 1 ? null : { problem: 'The election timeout is always the same, whatever the random numbers of the host are.' };
+  return waits.size > 1
+    ? null
+    : { problem: 'The election timeout is always the same, whatever the random numbers of the host are.' };
 }

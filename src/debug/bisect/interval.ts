@@ -31,10 +31,7 @@ export function wilson(shown: number, runs: number): Interval {
   const centre = share + square / (2 * runs);
   const reach = Z * Math.sqrt((share * (1 - share)) / runs + square / (4 * runs * runs));
   const scale = 1 + square / runs;
-  return {
-    low: shown === 0 ? 0 : (centre - reach) / scale,
-    high: shown === runs ? 1 : (centre + reach) / scale,
-  };
+  return { low: shown === 0 ? 0 : (centre - reach) / scale, high: shown === runs ? 1 : (centre + reach) / scale };
 }
 
 /** Whether the probability has risen significantly between the two events: their intervals do not overlap. */

@@ -11,7 +11,8 @@ import type { TraceIndex } from './trace-index.ts';
 const MOST = 30;
 
 export function awaitedSlice(
-  { event, awaitedSince = 0 }: Violation, index: TraceIndex,
+  { event, awaitedSince = 0 }: Violation,
+  index: TraceIndex,
   { limit = MOST, isTold }: Omit<SliceOptions, 'hints'>,
 ): Slice {
   const news: TracedEvent[] = [];
@@ -36,6 +37,18 @@ function isNews(happening: Happening): boolean {
 }
 
 const IS_NEWS: { readonly [type in Exclude<Happening['type'], 'stepped' | 'invoked' | 'returned'>]: boolean } = {
-  phase: true, fault: true, booted: true, refused: true, crashed: true, diskFailed: true, paused: true, retired: true,
-  sent: false, undelivered: false, duplicated: false, durable: false, did: false, attempted: false,
+  phase: true,
+  fault: true,
+  booted: true,
+  refused: true,
+  crashed: true,
+  diskFailed: true,
+  paused: true,
+  retired: true,
+  sent: false,
+  undelivered: false,
+  duplicated: false,
+  durable: false,
+  did: false,
+  attempted: false,
 };

@@ -76,7 +76,7 @@ export class CauseSearch {
       const { event } = tracedOf(item);
       const key = keyOf(item);
       if (event < traced.event && among.has(event)) reasons.add(event);
-      else if (!passed.has(key)) queue.push(...this.origins.get(key) ?? []);
+      else if (!passed.has(key)) queue.push(...(this.origins.get(key) ?? []));
       passed.add(key);
     }
     return [...reasons].sort((a, b) => a - b);

@@ -39,7 +39,9 @@ export interface Explanation {
  * described.
  */
 export function explain(
-  { violation, testCase }: ViolatingRun, system: System, limit: number | undefined,
+  { violation, testCase }: ViolatingRun,
+  system: System,
+  limit: number | undefined,
   isToldIn: (events: readonly TracedEvent[]) => (traced: TracedEvent) => boolean,
 ): Explanation {
   const trace = new Trace(system.narrate.changes(), MOST_EVENTS);
@@ -54,7 +56,9 @@ export function explain(
 
 /** Returns the slice of a violation from a run that has already been traced. */
 export function sliceIn(
-  traced: readonly TracedEvent[], cuts: CutWatch, violation: Violation,
+  traced: readonly TracedEvent[],
+  cuts: CutWatch,
+  violation: Violation,
   { background = [], answersNeed }: Pick<Narrator, 'background' | 'answersNeed'>,
   { limit, isTold }: Omit<SliceOptions, 'hints'>,
 ): Slice {

@@ -16,10 +16,19 @@ export function lossesOf(met: readonly Met[], index: TraceIndex): readonly Loss[
   return index.losses.filter((loss) => {
     const { node, from } = loss;
     if (told.has(`${from}>${node}`)) return false;
-    const brought = changes.filter((placed) => placed.node !== node && placed.traced.cause === loss.sentAt
-      && placed.cameOf.type === 'stepped' && placed.cameOf.event.type === 'message');
-    const isLacking = lacking.some((placed) => placed.node === node && placed.traced.event > loss.traced.event
-      && brought.some(({ change }) => change.sets.some((aspect) => lacks(placed, aspect, index))));
+    const brought = changes.filter(
+      (placed) =>
+        placed.node !== node &&
+        placed.traced.cause === loss.sentAt &&
+        placed.cameOf.type === 'stepped' &&
+        placed.cameOf.event.type === 'message',
+    );
+    const isLacking = lacking.some(
+      (placed) =>
+        placed.node === node &&
+        placed.traced.event > loss.traced.event &&
+        brought.some(({ change }) => change.sets.some((aspect) => lacks(placed, aspect, index))),
+    );
     if (isLacking) told.add(`${from}>${node}`);
     return isLacking;
   });
@@ -28,8 +37,10 @@ export function lossesOf(met: readonly Met[], index: TraceIndex): readonly Loss[
 function lacks({ node, change, order }: Placed, aspect: string, index: TraceIndex): boolean {
   if (index.standing(node, aspect, order) !== undefined) return false;
   const [kind, number] = aspect.split('/');
-  return change.lacks?.some((each) => {
-    const [lacked, from] = each.split('/');
-    return lacked === kind && Number(number ?? 0) >= Number(from ?? 0);
-  }) === true;
+  return (
+    change.lacks?.some((each) => {
+      const [lacked, from] = each.split('/');
+      return lacked === kind && Number(number ?? 0) >= Number(from ?? 0);
+    }) === true
+  );
 }

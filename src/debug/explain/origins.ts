@@ -17,10 +17,14 @@ export type Item =
 /** Equal items have equal keys. */
 export function keyOf(item: Item): string {
   switch (item.type) {
-    case 'change': return `change ${item.placed.order} ${item.aspect}`;
-    case 'crash': return `crash ${item.traced.event} ${item.node}`;
-    case 'asked': return `asked ${item.traced.event} ${item.client}`;
-    case 'event': return `event ${item.traced.event}`;
+    case 'change':
+      return `change ${item.placed.order} ${item.aspect}`;
+    case 'crash':
+      return `crash ${item.traced.event} ${item.node}`;
+    case 'asked':
+      return `asked ${item.traced.event} ${item.client}`;
+    case 'event':
+      return `event ${item.traced.event}`;
   }
 }
 
@@ -29,16 +33,18 @@ export function tracedOf(item: Item): TracedEvent {
 }
 
 /** Returns the direct causes of an item. For `answersNeed`, see `Narrator`. */
-export function originsOf(
-  item: Item, index: TraceIndex, answersNeed: readonly string[] | undefined,
-): readonly Item[] {
+export function originsOf(item: Item, index: TraceIndex, answersNeed: readonly string[] | undefined): readonly Item[] {
   switch (item.type) {
-    case 'change': return originsOfChange(item.placed, item.aspect, index);
-    case 'crash': return actsItself(item.traced) ? [] : causeItem(item.traced.cause, index);
+    case 'change':
+      return originsOfChange(item.placed, item.aspect, index);
+    case 'crash':
+      return actsItself(item.traced) ? [] : causeItem(item.traced.cause, index);
     // A client request is only caused by the start of its operation. Why the client started the operation is
     // not explained.
-    case 'asked': return callItem(item.client, item.operation, index);
-    case 'event': return originsOfEvent(item.traced, index, answersNeed);
+    case 'asked':
+      return callItem(item.client, item.operation, index);
+    case 'event':
+      return originsOfEvent(item.traced, index, answersNeed);
   }
 }
 
@@ -47,7 +53,10 @@ export function originsOf(
  * restricts the aspects; undefined means all.
  */
 export function standingItems(
-  node: NodeId, only: readonly string[] | undefined, order: number, index: TraceIndex,
+  node: NodeId,
+  only: readonly string[] | undefined,
+  order: number,
+  index: TraceIndex,
 ): readonly Item[] {
   return (only ?? index.aspects(node)).flatMap((aspect): readonly Item[] => {
     const placed = index.standing(node, aspect, order);
@@ -64,7 +73,9 @@ function originsOfChange(placed: Placed, aspect: string, index: TraceIndex): rea
   const { change, node, order, traced, cameOf } = placed;
   const asked = (aspects: readonly string[] | undefined): readonly string[] | undefined =>
     aspects?.filter((each) => each === aspect || !change.sets.includes(each));
-  const own = [asked(change.needs), change.lacks ?? []].flatMap((aspects) => standingItems(node, aspects, order, index));
+  const own = [asked(change.needs), change.lacks ?? []].flatMap((aspects) =>
+    standingItems(node, aspects, order, index),
+  );
   if (cameOf.type === 'booted') return [...own, ...crashItem(node, traced.event, index)];
   const { event } = cameOf;
   if (event.type !== 'message') return [...own, ...spurOf(traced, cameOf, index)];
@@ -76,7 +87,9 @@ function originsOfChange(placed: Placed, aspect: string, index: TraceIndex): rea
 
 /** Timers and disk events need no cause. Client requests and faults do. */
 function spurOf(
-  { cause }: TracedEvent, { event }: Happening & { readonly type: 'stepped' }, index: TraceIndex,
+  { cause }: TracedEvent,
+  { event }: Happening & { readonly type: 'stepped' },
+  index: TraceIndex,
 ): readonly Item[] {
   const isFault = index.at(cause)?.happenings.some(({ type }) => type === 'fault') === true;
   return event.type === 'request' || isFault ? causeItem(cause, index) : [];
@@ -138,7 +151,9 @@ function sends({ happenings }: TracedEvent, node: NodeId, to: NodeId | null): bo
 }
 
 function originsOfEvent(
-  traced: TracedEvent, index: TraceIndex, answersNeed: readonly string[] | undefined,
+  traced: TracedEvent,
+  index: TraceIndex,
+  answersNeed: readonly string[] | undefined,
 ): readonly Item[] {
   const { happenings } = traced;
   const items: Item[] = [];
@@ -155,16 +170,21 @@ function originsOfEvent(
  * which an answer is based.
  */
 function originsOfHappening(
-  happening: Happening, traced: TracedEvent, index: TraceIndex, answersNeed: readonly string[] | undefined,
+  happening: Happening,
+  traced: TracedEvent,
+  index: TraceIndex,
+  answersNeed: readonly string[] | undefined,
 ): readonly Item[] {
   const { event, cause, happenings } = traced;
   const { type } = happening;
   if (type === 'crashed') return [{ type: 'crash', node: happening.node, traced }];
-  if (type === 'returned') return [...callItem(happening.client, happening.operation, index), ...eventItem(cause, index)];
+  if (type === 'returned')
+    return [...callItem(happening.client, happening.operation, index), ...eventItem(cause, index)];
   if (type === 'stepped' && happening.event.type === 'request') return causeItem(cause, index);
   // The node sends this message only after a write is durable. The message answers the last one that the node
   // received from the receiver.
-  if (type === 'sent' && happenings[0]?.type === 'durable') return heardItem(happening.node, happening.to, event, index);
+  if (type === 'sent' && happenings[0]?.type === 'durable')
+    return heardItem(happening.node, happening.to, event, index);
   if (type === 'sent') return keptRequest(happening.node, happening.to, traced, index);
   if (type !== 'did' || happening.effect.type !== 'reply') return [];
   return standingItems(happening.node, answersNeed, index.endOf(event), index);

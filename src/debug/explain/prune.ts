@@ -10,19 +10,25 @@ import type { NodeId } from '../../protocol.ts';
 import type { Met } from './cause-search.ts';
 
 /** `faults` are the faults that the explanation mentions. They are always kept. */
-export function pruned(
-  { traced, items }: Met, isSeed: boolean, faults: ReadonlySet<FaultAction>,
-): TracedEvent {
+export function pruned({ traced, items }: Met, isSeed: boolean, faults: ReadonlySet<FaultAction>): TracedEvent {
   const crashed = new Set<NodeId>();
   const changes = new Set<Change>();
   const asked = new Set<number>();
   let isWhole = isSeed;
   for (const item of items) {
     switch (item.type) {
-      case 'crash': crashed.add(item.node); break;
-      case 'change': changes.add(item.placed.change); break;
-      case 'asked': asked.add(item.client); break;
-      case 'event': isWhole = true; break;
+      case 'crash':
+        crashed.add(item.node);
+        break;
+      case 'change':
+        changes.add(item.placed.change);
+        break;
+      case 'asked':
+        asked.add(item.client);
+        break;
+      case 'event':
+        isWhole = true;
+        break;
     }
   }
   const acts = isWhole || changes.size > 0;
@@ -33,29 +39,43 @@ export function pruned(
   const keeps = (happening: Happening): boolean => {
     switch (happening.type) {
       case 'crashed':
-      case 'diskFailed': return crashed.has(happening.node);
-      case 'undelivered': return false;
-      case 'fault': return faults.has(happening.action) || (isWhole && !isOfNode);
+      case 'diskFailed':
+        return crashed.has(happening.node);
+      case 'undelivered':
+        return false;
+      case 'fault':
+        return faults.has(happening.action) || (isWhole && !isOfNode);
       // The next request of a client does not belong to the explanation.
-      case 'returned': return isSeed;
+      case 'returned':
+        return isSeed;
       case 'invoked':
-      case 'attempted': return asked.has(happening.client) || (isWhole && !hasReturned);
+      case 'attempted':
+        return asked.has(happening.client) || (isWhole && !hasReturned);
       // Messages to other nodes are described where they are received.
-      case 'sent': return acts && (isAnswer || (isWhole && !changesAnything));
-      case 'duplicated': return false;
-      case 'did': return isWhole;
+      case 'sent':
+        return acts && (isAnswer || (isWhole && !changesAnything));
+      case 'duplicated':
+        return false;
+      case 'did':
+        return isWhole;
       case 'phase':
       case 'booted':
       case 'refused':
       case 'paused':
       case 'retired':
       case 'stepped':
-      case 'durable': return acts;
-      default: return unreachable(happening);
+      case 'durable':
+        return acts;
+      default:
+        return unreachable(happening);
     }
   };
-  const happenings = traced.happenings.filter(keeps)
-    .map((happening) => (isWhole || happening.type !== 'stepped' ? happening
-      : { ...happening, changes: happening.changes.filter((change) => changes.has(change)) }));
+  const happenings = traced.happenings
+    .filter(keeps)
+    .map((happening) =>
+      isWhole || happening.type !== 'stepped'
+        ? happening
+        : { ...happening, changes: happening.changes.filter((change) => changes.has(change)) },
+    );
   return { ...traced, happenings };
 }

@@ -44,30 +44,45 @@ export interface SliceOptions {
   readonly isTold: (traced: TracedEvent) => boolean;
 }
 
-export function sliceOf(
-  violation: Violation, index: TraceIndex, cuts: CutWatch, options: SliceOptions,
-): Slice {
-  const seeds = new Set([violation.event, ...violation.involves ?? []]);
+export function sliceOf(violation: Violation, index: TraceIndex, cuts: CutWatch, options: SliceOptions): Slice {
+  const seeds = new Set([violation.event, ...(violation.involves ?? [])]);
   const search = new CauseSearch(index, options.hints);
   const met = search.run(seedsOf(violation, index, options.hints));
   const aboutClients = [...seeds].some((event) =>
-    index.at(event)?.happenings.some(({ type }) => type === 'returned' || type === 'invoked'));
-  const steps = unfolded(met.filter((each) => isStep(each, aboutClients, options)), violation, search);
+    index.at(event)?.happenings.some(({ type }) => type === 'returned' || type === 'invoked'),
+  );
+  const steps = unfolded(
+    met.filter((each) => isStep(each, aboutClients, options)),
+    violation,
+    search,
+  );
   const kept = steps.filter(({ distance }, i) => isKept(i, distance, options.limit));
-  const losses = [...missedBy(violation, index), ...lossesOf(kept, index)].slice(0, roomForLosses(kept.length, options.limit));
+  const losses = [...missedBy(violation, index), ...lossesOf(kept, index)].slice(
+    0,
+    roomForLosses(kept.length, options.limit),
+  );
   const told = withLosses(kept, losses, index, cuts, search);
   const faults = new Set(losses.flatMap((loss) => cuts.cutOf(loss)?.action ?? []));
   const stepsOf = (some: readonly Told[]): readonly SliceStep[] => {
     const because = reduced(causesOf(some));
     return some.map((each, i) => ({
       traced: each.met === null ? each.traced : pruned(each.met, seeds.has(each.traced.event), faults),
-      because: at(because, i), kind: kindOf(each, seeds, options.hints),
+      because: at(because, i),
+      kind: kindOf(each, seeds, options.hints),
     }));
   };
   const whole = { steps: stepsOf(told), omitted: steps.length - kept.length };
   if (options.limit !== undefined) return whole;
   const chosen = summarized(causesOf(told).map((causes, i) => ({ causes, kind: at(whole.steps, i).kind })));
-  return { ...whole, summary: stepsOf(onlySome(told.filter((_, i) => chosen.has(i)), search)) };
+  return {
+    ...whole,
+    summary: stepsOf(
+      onlySome(
+        told.filter((_, i) => chosen.has(i)),
+        search,
+      ),
+    ),
+  };
 }
 
 /** The lost messages that the violation names. */
@@ -99,10 +114,13 @@ function roomForLosses(steps: number, limit = MOST): number {
  * the state of its node if the node did not act in that event.
  */
 function seedsOf(
-  { event, node, involves = [] }: Violation, index: TraceIndex, { answersNeed }: Hints,
+  { event, node, involves = [] }: Violation,
+  index: TraceIndex,
+  { answersNeed }: Hints,
 ): readonly Item[] {
   const seeds = [event, ...involves].flatMap((each) => eventItem(each, index));
-  const acted = index.at(event)?.happenings.some((happening) => 'node' in happening && happening.node === node) === true;
+  const acted =
+    index.at(event)?.happenings.some((happening) => 'node' in happening && happening.node === node) === true;
   if (node === null || acted) return seeds;
   return [...seeds, ...standingItems(node, answersNeed, index.endOf(event), index)];
 }
@@ -114,10 +132,14 @@ function seedsOf(
 function isStep({ traced, items }: Met, aboutClients: boolean, { isTold }: SliceOptions): boolean {
   return items.some((item) => {
     switch (item.type) {
-      case 'change': return item.placed.change.text !== null || item.placed.change.isNotable === true;
-      case 'crash': return true;
-      case 'asked': return aboutClients;
-      case 'event': return isTold(traced);
+      case 'change':
+        return item.placed.change.text !== null || item.placed.change.isNotable === true;
+      case 'crash':
+        return true;
+      case 'asked':
+        return aboutClients;
+      case 'event':
+        return isTold(traced);
     }
   });
 }

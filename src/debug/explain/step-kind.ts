@@ -12,14 +12,20 @@ import type { Told } from './told.ts';
 export type StepKind = 'violation' | 'fault' | 'turningPoint' | 'timeout' | 'ordinary';
 
 /** `seeds` are the event of the violation and the events that it contradicts. */
-export function kindOf({ traced, met }: Told, seeds: ReadonlySet<number>, { background, answersNeed = [] }: Hints): StepKind {
+export function kindOf(
+  { traced, met }: Told,
+  seeds: ReadonlySet<number>,
+  { background, answersNeed = [] }: Hints,
+): StepKind {
   if (met === null) return 'fault';
   if (seeds.has(traced.event)) return 'violation';
   if (traced.happenings.some(({ type }) => FAULTS.includes(type))) return 'fault';
   const [first] = traced.happenings;
   if (first?.type === 'stepped' && first.event.type === 'timer' && first.changes.length === 0) return 'timeout';
   const conditions = [...background, ...answersNeed];
-  const isCondition = met.items.some((item) => item.type === 'change' && conditions.includes(item.aspect.split('/')[0] ?? ''));
+  const isCondition = met.items.some(
+    (item) => item.type === 'change' && conditions.includes(item.aspect.split('/')[0] ?? ''),
+  );
   return isCondition ? 'turningPoint' : 'ordinary';
 }
 

@@ -50,10 +50,15 @@ function distancesOf(parts: readonly Part[]): readonly number[] {
 function distanceOfCauses(kind: StepKind, distance: number): number {
   switch (kind) {
     case 'violation':
-    case 'fault': return distance;
-    case 'turningPoint': return distance + 1;
-    case 'ordinary': return distance === 0 ? 0 : distance + 1;
-    case 'timeout': return MOST_DISTANT + 1;
-    default: return unreachable(kind);
+    case 'fault':
+      return distance;
+    case 'turningPoint':
+      return distance + 1;
+    case 'ordinary':
+      return distance === 0 ? 0 : distance + 1;
+    case 'timeout':
+      return MOST_DISTANT + 1;
+    default:
+      return unreachable(kind);
   }
 }

@@ -19,7 +19,11 @@ export interface Told {
 
 /** Adds the lost messages as steps, together with their causes. */
 export function withLosses(
-  kept: readonly Met[], losses: readonly Loss[], index: TraceIndex, cuts: CutWatch, search: CauseSearch,
+  kept: readonly Met[],
+  losses: readonly Loss[],
+  index: TraceIndex,
+  cuts: CutWatch,
+  search: CauseSearch,
 ): readonly Told[] {
   const steps = new Map(kept.map((met) => [met.traced.event, met]));
   for (const loss of losses) {
@@ -29,20 +33,32 @@ export function withLosses(
     steps.set(traced.event, { traced, items: [...known, ...items], distance });
   }
   const events = new Set(steps.keys());
-  const told: Told[] = [...steps.values()].map((met) => (
-    { traced: met.traced, met, key: met.traced.event, reasons: search.reasonsOf(met, events) }));
+  const told: Told[] = [...steps.values()].map((met) => ({
+    traced: met.traced,
+    met,
+    key: met.traced.event,
+    reasons: search.reasonsOf(met, events),
+  }));
   for (const loss of losses) {
     const reasons = [loss.sentAt, whyLost(loss, index, cuts)?.traced.event ?? 0];
     told.push({ traced: loss.traced, met: null, key: null, reasons });
   }
   // A message that was lost between two events comes after the first of them.
-  return told.sort((one, other) => one.traced.timeUs - other.traced.timeUs || one.traced.event - other.traced.event
-    || Number(one.met === null) - Number(other.met === null));
+  return told.sort(
+    (one, other) =>
+      one.traced.timeUs - other.traced.timeUs ||
+      one.traced.event - other.traced.event ||
+      Number(one.met === null) - Number(other.met === null),
+  );
 }
 
 /** Returns the event that closed the link or crashed the receiver. */
 function whyLost(loss: Loss, index: TraceIndex, cuts: CutWatch): Pick<Met, 'traced' | 'items'> | undefined {
-  const { node, reason, traced: { event } } = loss;
+  const {
+    node,
+    reason,
+    traced: { event },
+  } = loss;
   if (reason === 'cut') {
     const traced = index.at(cuts.cutOf(loss)?.event ?? 0);
     return traced === undefined ? undefined : { traced, items: [] };

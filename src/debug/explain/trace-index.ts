@@ -63,12 +63,15 @@ export class TraceIndex {
 
   /** Returns the change that determined an aspect of a node just before the change number `order`. */
   standing(node: NodeId, aspect: string, order: number): Placed | undefined {
-    return this.byAspect.get(node)?.get(aspect)?.findLast((placed) => placed.order < order);
+    return this.byAspect
+      .get(node)
+      ?.get(aspect)
+      ?.findLast((placed) => placed.order < order);
   }
 
   /** Returns all aspects of a node that have a recorded change. */
   aspects(node: NodeId): readonly string[] {
-    return [...this.byAspect.get(node)?.keys() ?? []];
+    return [...(this.byAspect.get(node)?.keys() ?? [])];
   }
 
   /** Returns the `order` of the first change after an event. */
@@ -89,7 +92,8 @@ export class TraceIndex {
 
   /** Returns the event that caused this one. If it handles a postponed message, this is when the message was sent. */
   causeOf({ cause, happenings: [first] }: TracedEvent): number {
-    const postponed = first?.type === 'stepped' && first.event.type === 'resumed' ? postponedMessage(first.event.signal) : null;
+    const postponed =
+      first?.type === 'stepped' && first.event.type === 'resumed' ? postponedMessage(first.event.signal) : null;
     return this.sentAt.get(postponed) ?? cause;
   }
 

@@ -3,8 +3,16 @@
  * microseconds in the plan.
  */
 import {
-  type ClockSettings, type DiskSettings, type FaultAction, type Json, type Latency, type NetworkSettings, NEVER_US,
-  type Plan, type When, type WorkloadSettings,
+  type ClockSettings,
+  type DiskSettings,
+  type FaultAction,
+  type Json,
+  type Latency,
+  type NetworkSettings,
+  NEVER_US,
+  type Plan,
+  type When,
+  type WorkloadSettings,
 } from '../../kernel/plan.ts';
 import type { NodeId } from '../../protocol.ts';
 import { parseCase } from '../../run/cases/case.ts';
@@ -126,14 +134,27 @@ export function planOf(options: ClusterOptions, mutant: string | null): Plan {
     settings: { ...defaultSettings, ...timers, ...options.settings, ...members },
     network: {
       latency: exactly(options.latencyMs ?? 1),
-      lossPpm: 0, duplicatePpm: 0, cutLossPpm: 1_000_000, fifo: false, bandwidth: 0, ...network, held: isHeld,
+      lossPpm: 0,
+      duplicatePpm: 0,
+      cutLossPpm: 1_000_000,
+      fifo: false,
+      bandwidth: 0,
+      ...network,
+      held: isHeld,
     },
     disk: { sync: exactly(options.syncMs ?? (isHeld ? 0 : 0.5)), tornPpm: 0, ...disk },
     clocks: clocks ?? { driftPpm: {} },
     workload: {
-      loop: 'closed', pace: exactly(10), timeoutUs: 500_000, attempts: 10,
-      backoffUs: 1_000, retryUnknown: false, latency: exactly(1), mix: { keys: 3, readPpm: 500_000 },
-      ...workload, clients: options.clients ?? 0,
+      loop: 'closed',
+      pace: exactly(10),
+      timeoutUs: 500_000,
+      attempts: 10,
+      backoffUs: 1_000,
+      retryUnknown: false,
+      latency: exactly(1),
+      mix: { keys: 3, readPpm: 500_000 },
+      ...workload,
+      clients: options.clients ?? 0,
     },
     faults: options.triggers ?? [],
     phases: { chaosUs: 0, calmUs: 0 },
@@ -142,9 +163,17 @@ export function planOf(options: ClusterOptions, mutant: string | null): Plan {
 
 /** Returns what is wrong with the options, such as unknown names and numbers that are out of range. */
 export function problemsOf(plan: Plan, { decisions = {} }: ClusterOptions): readonly string[] {
-  const parsed = parseCase({
-    formatVersion: 1, programVersion, plan, choices: { fallback: 'calm', overrides: decisions }, maxEvents: 1, stopAt: 'end',
-  }, [raftSystem]);
+  const parsed = parseCase(
+    {
+      formatVersion: 1,
+      programVersion,
+      plan,
+      choices: { fallback: 'calm', overrides: decisions },
+      maxEvents: 1,
+      stopAt: 'end',
+    },
+    [raftSystem],
+  );
   return parsed.ok ? [] : parsed.problems.map(({ path, problem }) => `${path}: ${problem}`);
 }
 
@@ -163,7 +192,10 @@ function nodesOf({ nodes }: ClusterOptions): readonly NodeId[] {
 function journalOf(node: NodeId, options: ClusterOptions): readonly Json[] {
   const log = options.logs?.[node] ?? options.log ?? [];
   const entries = log.map((entry, i) =>
-    (typeof entry === 'number' ? { term: entry, command: { type: 'put', key: `x${i + 1}`, value: entry } as const } : entry));
+    typeof entry === 'number'
+      ? { term: entry, command: { type: 'put', key: `x${i + 1}`, value: entry } as const }
+      : entry,
+  );
   const term = options.terms?.[node] ?? entries.at(-1)?.term ?? 0;
   if (term === 0) return [];
   return [

@@ -135,7 +135,11 @@ export class Cluster {
    * next free one. It must be above the numbers of the workload's clients.
    */
   client(number = this.lastClient + 1): Client {
-    assert(Number.isInteger(number) && number > this.workloadClients, 'the number of a client must be above those of the workload', number);
+    assert(
+      Number.isInteger(number) && number > this.workloadClients,
+      'the number of a client must be above those of the workload',
+      number,
+    );
     const client = number;
     this.lastClient = Math.max(this.lastClient, client);
     return {
@@ -300,16 +304,22 @@ export class Cluster {
    * following steps would make no sense.
    */
   until<T>(
-    description: string, condition: () => T | false | null | undefined, limit: { readonly withinMs: number },
+    description: string,
+    condition: () => T | false | null | undefined,
+    limit: { readonly withinMs: number },
   ): T {
     const holds = (): boolean => isSome(condition());
     const startMs = this.nowMs;
     this.requests.beginWait();
     if (!this.script.until(holds, inMicros(limit.withinMs))) {
-      return this.checks.failed(description, [`not within ${limit.withinMs} ms`, ...this.requests.obstacles()].join('; '));
+      return this.checks.failed(
+        description,
+        [`not within ${limit.withinMs} ms`, ...this.requests.obstacles()].join('; '),
+      );
     }
     const found = condition();
-    if (!isSome(found)) return this.checks.failed(description, 'the condition changed its result when it was evaluated again');
+    if (!isSome(found))
+      return this.checks.failed(description, 'the condition changed its result when it was evaluated again');
     this.requests.endWait();
     this.checks.passed(description, `after ${Math.round((this.nowMs - startMs) * 1000) / 1000} ms`);
     return found;
@@ -413,7 +423,11 @@ export class Cluster {
     this.script.decide(`net/${from}>${to}/${kind}/${this.sent(from, to, kind) + 1}/${what}`, value);
   }
 
-  private ask(node: NodeId, command: Request, options: { readonly client?: number; readonly operation?: number } = {}): Proposal {
+  private ask(
+    node: NodeId,
+    command: Request,
+    options: { readonly client?: number; readonly operation?: number } = {},
+  ): Proposal {
     const { observed, script } = this;
     const action: FaultAction = { type: 'request', node: this.known(node), command, ...options };
     script.advance(this.stepUs);
@@ -437,8 +451,10 @@ export class Cluster {
     const [first] = this.messages(what);
     if (first !== undefined) return first.name;
     const names = [...this.script.inFlight.keys()];
-    return this.checks.failed(`a message in flight: ${tellFilter(what)}`,
-      names.length === 0 ? 'no message is in flight' : `in flight: ${names.join(', ')}`);
+    return this.checks.failed(
+      `a message in flight: ${tellFilter(what)}`,
+      names.length === 0 ? 'no message is in flight' : `in flight: ${names.join(', ')}`,
+    );
   }
 
   private known(node: NodeId): NodeId {
@@ -452,7 +468,10 @@ function isSome<T>(value: T | false | null | undefined): value is T {
 }
 
 /** Returns a duration as a member of a fault, or no member if there is no duration. */
-function lasting<Name extends 'downUs' | 'forUs'>(name: Name, ms: number | undefined): { readonly [name in Name]?: Micros } {
+function lasting<Name extends 'downUs' | 'forUs'>(
+  name: Name,
+  ms: number | undefined,
+): { readonly [name in Name]?: Micros } {
   const given: { [name in Name]?: Micros } = {};
   if (ms !== undefined) given[name] = inMicros(ms);
   return given;

@@ -3,7 +3,15 @@
  * go through the log, and requests of an operator.
  */
 import type { NodeId } from '../../protocol.ts';
-import type { InSession, Operation, OperatorRequest, Read, ReadWay, Request, SessionId } from '../../consensus/log/command.ts';
+import type {
+  InSession,
+  Operation,
+  OperatorRequest,
+  Read,
+  ReadWay,
+  Request,
+  SessionId,
+} from '../../consensus/log/command.ts';
 import { ascending } from '../../consensus/log/configuration.ts';
 import type { LogIndex } from '../../systems/raft/node/state.ts';
 import type { Value } from '../../consensus/log/value.ts';
@@ -43,7 +51,10 @@ export function openSession(): Request {
  * `sequence` by default.
  */
 export function inSession(
-  session: SessionId, sequence: number, operation: Operation, unanswered = sequence,
+  session: SessionId,
+  sequence: number,
+  operation: Operation,
+  unanswered = sequence,
 ): InSession {
   return { type: 'inSession', session, sequence, unanswered, operation };
 }

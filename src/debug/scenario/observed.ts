@@ -50,8 +50,12 @@ export class Observed {
 
   readonly watch = (_moment: Moment, inspection: Inspection): Observer<Raft> => {
     inspection.listen?.('scenario', {
-      onLeader: ({ id, currentTerm }) => { this.elections.push({ term: currentTerm, node: id }); },
-      onCrash: ({ id }) => { this.crashes.set(id, (this.crashes.get(id) ?? 0) + 1); },
+      onLeader: ({ id, currentTerm }) => {
+        this.elections.push({ term: currentTerm, node: id });
+      },
+      onCrash: ({ id }) => {
+        this.crashes.set(id, (this.crashes.get(id) ?? 0) + 1);
+      },
     });
     return this.observer;
   };
@@ -59,20 +63,29 @@ export class Observed {
   private readonly observer: Observer<Raft> = {
     booted: (node, state, recovered) => {
       this.states.set(node, state);
-      this.journals.set(node, recovered.filter((record) => record.type !== 'damaged'));
+      this.journals.set(
+        node,
+        recovered.filter((record) => record.type !== 'damaged'),
+      );
     },
     crashed: (node, { unsynced, kept }) => {
       this.states.delete(node);
       const journal = this.journal(node);
       journal.length -= unsynced - kept;
     },
-    persisted: (node, delta) => { this.journal(node).push(...delta); },
+    persisted: (node, delta) => {
+      this.journal(node).push(...delta);
+    },
     sent: (from, to, message) => {
       const kind = `${from}>${to}/${message.type}`;
       this.sent.set(kind, (this.sent.get(kind) ?? 0) + 1);
     },
-    applied: (node, index) => { this.noteApplied(node, index); },
-    replied: (_node, request, answer) => { this.answers.set(request, answer); },
+    applied: (node, index) => {
+      this.noteApplied(node, index);
+    },
+    replied: (_node, request, answer) => {
+      this.answers.set(request, answer);
+    },
   };
 
   isUp(node: NodeId): boolean {

@@ -34,17 +34,26 @@ export interface Client {
 /** Creates a `Proposal` that looks up the answer whenever it is read. */
 export function proposalAnswered(answer: () => Proposal['answer']): Proposal {
   return {
-    get answer() { return answer(); },
-    get outcome() { return outcomeOf(answer()); },
+    get answer() {
+      return answer();
+    },
+    get outcome() {
+      return outcomeOf(answer());
+    },
   };
 }
 
 function outcomeOf(answer: Proposal['answer']): Proposal['outcome'] {
   switch (answer?.type) {
-    case undefined: return 'no answer';
-    case 'ok': return answer.result.value;
-    case 'fail': return `refused: ${answer.reason}`;
-    case 'redirect': return 'redirected';
-    case 'unknown': return 'unknown';
+    case undefined:
+      return 'no answer';
+    case 'ok':
+      return answer.result.value;
+    case 'fail':
+      return `refused: ${answer.reason}`;
+    case 'redirect':
+      return 'redirected';
+    case 'unknown':
+      return 'unknown';
   }
 }

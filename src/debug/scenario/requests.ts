@@ -60,10 +60,15 @@ function obstacleOf({ node, command, isReceived, answer }: Asked): string | null
   if (!isReceived) return `node ${node} was down and did not receive ${request}`;
   const given = answer();
   switch (given?.type) {
-    case undefined: return `node ${node} has not answered ${request}`;
-    case 'ok': return null;
-    case 'fail': return `node ${node} refused ${request} (${given.reason.replaceAll('-', ' ')})`;
-    case 'redirect': return `node ${node} refused ${request} because it is not the leader${given.to === undefined ? '' : ` (node ${given.to} is)`}`;
-    case 'unknown': return `node ${node} does not know the outcome of ${request}`;
+    case undefined:
+      return `node ${node} has not answered ${request}`;
+    case 'ok':
+      return null;
+    case 'fail':
+      return `node ${node} refused ${request} (${given.reason.replaceAll('-', ' ')})`;
+    case 'redirect':
+      return `node ${node} refused ${request} because it is not the leader${given.to === undefined ? '' : ` (node ${given.to} is)`}`;
+    case 'unknown':
+      return `node ${node} does not know the outcome of ${request}`;
   }
 }

@@ -46,14 +46,20 @@ export class ScenarioWorld {
     const [problem] = problemsOf(plan, options);
     assert(problem === undefined, 'the options of world.cluster must be valid', problem);
     const name = options.name ?? '';
-    assert(this.stages.every((stage) => stage.name !== name), 'each cluster of a scenario needs its own name', name);
+    assert(
+      this.stages.every((stage) => stage.name !== name),
+      'each cluster of a scenario needs its own name',
+      name,
+    );
     const observed = new Observed(firstConfiguration(options));
     const watchers = [observed.watch, ...this.watchers];
     const script = new Script(plan, raftSystem, watchers, options.decisions ?? {}, options.timers === 'still');
     this.stages.push({ name, nodes: plan.nodes, script, observed, told: 0 });
     script.advance(0);
     const checks = {
-      passed: (description: string, detail: string): void => { this.record(description, true, detail); },
+      passed: (description: string, detail: string): void => {
+        this.record(description, true, detail);
+      },
       failed: (description: string, detail: string): never => {
         this.record(description, false, detail);
         throw new ScriptEnded(description);
@@ -86,8 +92,11 @@ export class ScenarioWorld {
     const [first, ...others] = cluster.violations();
     const where = cluster.name === '' ? '' : `${cluster.name}: `;
     const more = others.length === 0 ? '' : ` (and ${others.map(({ checker }) => checker).join(', ')})`;
-    return this.record(`${where}no violation`, first === undefined,
-      first === undefined ? '' : `${first.checker}: ${first.message}${more}`);
+    return this.record(
+      `${where}no violation`,
+      first === undefined,
+      first === undefined ? '' : `${first.checker}: ${first.message}${more}`,
+    );
   }
 
   /** Internal: adds a check to the story. Returns whether it passed. */

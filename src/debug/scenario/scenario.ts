@@ -51,11 +51,13 @@ export function playScenario(played: Scenario, options: PlayOptions = {}): Scena
       world.record('play must not return a promise', false, 'a scenario runs synchronously; write it without async');
     }
   } catch (error) {
-    if (!(error instanceof ScriptEnded)) world.record('the script ran to its end', false, `it threw ${tellError(error)}`);
+    if (!(error instanceof ScriptEnded))
+      world.record('the script ran to its end', false, `it threw ${tellError(error)}`);
     else if (!world.hasFailed) world.record('the script ran to its end', false, error.message);
   }
   const { checks, story } = world;
-  if (checks.length === 0) world.record('the scenario has a check', false, 'it has none; add world.expect or cluster.until');
+  if (checks.length === 0)
+    world.record('the scenario has a check', false, 'it has none; add world.expect or cluster.until');
   const clusters = world.finish();
   const violations = clusters.flatMap((cluster) => cluster.violations);
   return {
@@ -89,6 +91,9 @@ function digestOf(digests: readonly string[]): string {
 /** Adds the line of the script that threw the error. */
 function tellError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
-  const where = error.stack?.split('\n').find((line) => /^\s+at .*play/.test(line))?.trim();
+  const where = error.stack
+    ?.split('\n')
+    .find((line) => /^\s+at .*play/.test(line))
+    ?.trim();
   return `${error.name}: ${error.message}${where === undefined ? '' : ` (${where})`}`;
 }

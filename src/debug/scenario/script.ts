@@ -48,10 +48,11 @@ export class Script {
    * triggered faults, because timed faults are actions of the script. If `isStill` is true, timers with a
    * random delay do not expire by themselves (`ChoiceTable.fallback`).
    */
-  constructor(
-    plan: Plan, system: System, watchers: readonly Watcher[], decisions: Decisions, isStill: boolean,
-  ) {
-    assert(plan.faults.every((fault) => 'when' in fault), 'timed faults must be actions of the script');
+  constructor(plan: Plan, system: System, watchers: readonly Watcher[], decisions: Decisions, isStill: boolean) {
+    assert(
+      plan.faults.every((fault) => 'when' in fault),
+      'timed faults must be actions of the script',
+    );
     this.overrides = new Map(Object.entries(decisions));
     this.isStill = isStill;
     const choices = choicesFrom(this.overrides, new CalmChoices(plan.nodes, isStill));
@@ -87,7 +88,9 @@ export class Script {
     this.assertGoing();
     // `at` must come first, as in drawn plans: the digest of a fault depends on the order of its members.
     const fault = { at: this.timeUs, ...action };
-    this.guarded(() => { this.running.simulator.act(fault, fault.at); });
+    this.guarded(() => {
+      this.running.simulator.act(fault, fault.at);
+    });
     this.faults.push(fault);
     this.advance(0);
   }
@@ -139,7 +142,9 @@ export class Script {
     this.advance(afterUs - 1);
     const healUs = this.timeUs + 1;
     this.phases = { chaosUs: healUs, calmUs };
-    this.guarded(() => { this.running.simulator.endChaos(healUs, calmUs); });
+    this.guarded(() => {
+      this.running.simulator.endChaos(healUs, calmUs);
+    });
     this.drive(Infinity, () => false);
     this.timeUs = this.running.simulator.moment.nowUs;
     return this.settled;

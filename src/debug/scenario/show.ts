@@ -7,7 +7,9 @@ import { isEqual, isPlain } from '../../base/equal.ts';
 export function show(value: unknown): string {
   if (Array.isArray(value)) return showList(value);
   if (isPlain(value)) {
-    const members = Object.keys(value).sort().map((key) => `${key}: ${show(value[key])}`);
+    const members = Object.keys(value)
+      .sort()
+      .map((key) => `${key}: ${show(value[key])}`);
     return members.length === 0 ? '{}' : `{ ${members.join(', ')} }`;
   }
   return typeof value === 'string' && !/^[a-z][\w -]*$/i.test(value) ? JSON.stringify(value) : String(value);

@@ -27,7 +27,9 @@ export function aimAt(testCase: Case, target: Target, system: System): Aim {
  * the mutant also fails.
  */
 export function violationIn(
-  testCase: Case, system: System, { target, sparesTheUnbroken }: Aim,
+  testCase: Case,
+  system: System,
+  { target, sparesTheUnbroken }: Aim,
 ): Omit<Shown, 'index'> | null {
   const { violations } = run(testCase, system);
   const found = violations.find(({ signature }) => signature === target.signature);

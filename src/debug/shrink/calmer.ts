@@ -7,7 +7,10 @@ export const worldSimplifications: readonly Simplification[] = [
   inNetwork('no duplicates', () => ({ duplicatePpm: 0 })),
   inNetwork('partitions drop messages in flight', () => ({ cutLossPpm: 1_000_000 })),
   inNetwork('messages can overtake others', () => ({ fifo: false })),
-  inNetwork('unlimited bandwidth', ({ bulkBandwidth }) => ({ bandwidth: 0, ...(bulkBandwidth === undefined ? {} : { bulkBandwidth: 0 }) })),
+  inNetwork('unlimited bandwidth', ({ bulkBandwidth }) => ({
+    bandwidth: 0,
+    ...(bulkBandwidth === undefined ? {} : { bulkBandwidth: 0 }),
+  })),
   inNetwork('no late messages', ({ latency }) => ({ latency: { ...latency, tailPpm: 0 } })),
   inNetwork('constant message latency', ({ latency }) => ({ latency: exactly(latency) })),
   inDisk('no torn writes', () => ({ tornPpm: 0 })),

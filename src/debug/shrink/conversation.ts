@@ -65,5 +65,9 @@ export function cutBehind({ testCase, timeUs, event }: FailingCase): FailingCase
   const { plan } = testCase;
   if (timeUs > plan.phases.chaosUs) return { testCase, timeUs, event };
   const faults = plan.faults.filter((fault) => !('at' in fault) || fault.at <= timeUs);
-  return { testCase: { ...testCase, plan: { ...plan, faults, phases: { chaosUs: timeUs, calmUs: 0 } } }, timeUs, event };
+  return {
+    testCase: { ...testCase, plan: { ...plan, faults, phases: { chaosUs: timeUs, calmUs: 0 } } },
+    timeUs,
+    event,
+  };
 }

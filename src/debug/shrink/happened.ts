@@ -55,7 +55,8 @@ export function whatHappened(testCase: Case, system: System): Happened {
       attempts.set(client, nth);
       if (deviations.decided(`client/${client}/request/${nth}/lost`) === true) return;
       const delayUs = Number(deviations.decided(`client/${client}/request/${nth}/delay`) ?? 0);
-      const played = client > plan.workload.clients ? {} : { client: client === PROBE ? PLAYED_PROBE : client, operation };
+      const played =
+        client > plan.workload.clients ? {} : { client: client === PROBE ? PLAYED_PROBE : client, operation };
       const command = asked.get(`${client}/${operation}`) ?? null;
       requests.push({ at: moment.nowUs + delayUs, type: 'request', node, command, ...played });
     },
@@ -79,7 +80,11 @@ export function whatHappened(testCase: Case, system: System): Happened {
     // The error may be the violation itself. Only the incidents before it are needed.
   }
   const decisions = deviations.table();
-  const ranged = new Set(Object.keys(decisions).filter((id) => id.startsWith('timer/')).map(timerOf));
+  const ranged = new Set(
+    Object.keys(decisions)
+      .filter((id) => id.startsWith('timer/'))
+      .map(timerOf),
+  );
   return {
     requests: requests.map((request) => (isRepeated(request, requests) ? request : alone(request))),
     struck,
@@ -112,10 +117,12 @@ function timerOf(decision: string): string {
  * Converts an action into a fault with a fixed time, and replaces `subject` by the node that triggered it.
  */
 function timed(
-  action: FaultAction & { readonly when?: unknown; readonly afterUs?: unknown }, subject: NodeId | null, at: Micros,
+  action: FaultAction & { readonly when?: unknown; readonly afterUs?: unknown },
+  subject: NodeId | null,
+  at: Micros,
 ): Fault {
   const { when: _when, afterUs: _afterUs, ...bare } = action;
-  return eachOnce(retarget({ at, ...bare }, (target) => (target === 'subject' ? subject ?? target : target)));
+  return eachOnce(retarget({ at, ...bare }, (target) => (target === 'subject' ? (subject ?? target) : target)));
 }
 
 /**
@@ -125,10 +132,12 @@ function timed(
 function eachOnce(fault: Fault): Fault {
   if (!('groups' in fault)) return fault;
   const seen = new Set<Target>();
-  const groups = fault.groups.map((group) => group.filter((target) => {
-    const isNew = !seen.has(target);
-    seen.add(target);
-    return isNew;
-  }));
+  const groups = fault.groups.map((group) =>
+    group.filter((target) => {
+      const isNew = !seen.has(target);
+      seen.add(target);
+      return isNew;
+    }),
+  );
   return { ...fault, groups: groups.filter((group) => group.length > 0) };
 }

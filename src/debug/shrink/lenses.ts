@@ -25,8 +25,7 @@ export const faults: Lens<Fault> = {
 export const decisions: Lens<readonly [string, Json]> = {
   pass: 'decisions',
   items: ({ choices }) => Object.entries(choices.overrides),
-  keep: (testCase, kept) =>
-    ({ ...testCase, choices: { ...testCase.choices, overrides: Object.fromEntries(kept) } }),
+  keep: (testCase, kept) => ({ ...testCase, choices: { ...testCase.choices, overrides: Object.fromEntries(kept) } }),
 };
 
 export function nodes(system: System): Lens<NodeId> {
@@ -45,7 +44,7 @@ export function nodes(system: System): Lens<NodeId> {
 
 /** The simplifications that would still change the plan. */
 export function complications(system: System): Lens<Simplification> {
-  const all = [...worldSimplifications, ...system.simplifications ?? []];
+  const all = [...worldSimplifications, ...(system.simplifications ?? [])];
   return {
     pass: 'features',
     items: ({ plan }) => all.filter((simple) => !isEqual(simple.apply(plan), plan)),

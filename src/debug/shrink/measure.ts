@@ -60,8 +60,14 @@ function rank(testCase: Case): readonly number[] {
   const isOut = isWrittenOut(testCase);
   const { choices, plan } = testCase;
   return [
-    isOut ? 0 : 1, isOut ? faults + operations + decisions : 0, decisions, nodes, isOut ? 0 : faults, clients,
-    choices.fallback === 'calm' ? 0 : 1, plan.phases.chaosUs,
+    isOut ? 0 : 1,
+    isOut ? faults + operations + decisions : 0,
+    decisions,
+    nodes,
+    isOut ? 0 : faults,
+    clients,
+    choices.fallback === 'calm' ? 0 : 1,
+    plan.phases.chaosUs,
   ];
 }
 

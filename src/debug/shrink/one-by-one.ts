@@ -88,10 +88,13 @@ function* shorter(testCase: Case): Iterable<Part> {
   const { chaosUs } = testCase.plan.phases;
   for (const shorterUs of new Set([Math.floor(chaosUs / 2), Math.floor(chaosUs / 8) * 7])) {
     if (shorterUs >= chaosUs) continue;
-    yield [withPlan(testCase, (plan) => ({
-      ...plan,
-      faults: plan.faults.filter((fault) => !('at' in fault) || fault.at <= shorterUs),
-      phases: { ...plan.phases, chaosUs: shorterUs },
-    })), Infinity];
+    yield [
+      withPlan(testCase, (plan) => ({
+        ...plan,
+        faults: plan.faults.filter((fault) => !('at' in fault) || fault.at <= shorterUs),
+        phases: { ...plan.phases, chaosUs: shorterUs },
+      })),
+      Infinity,
+    ];
   }
 }

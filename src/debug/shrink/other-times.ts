@@ -24,8 +24,11 @@ export function shiftedTimes(count: number): Variants {
       const mostUs = at(SHIFTS_US, variant % SHIFTS_US.length);
       return withPlan(testCase, (plan) => ({
         ...plan,
-        faults: inOrder(plan.faults.map((fault) =>
-          ('at' in fault ? { ...fault, at: Math.max(0, fault.at + stream.between(-mostUs, mostUs)) } : fault))),
+        faults: inOrder(
+          plan.faults.map((fault) =>
+            'at' in fault ? { ...fault, at: Math.max(0, fault.at + stream.between(-mostUs, mostUs)) } : fault,
+          ),
+        ),
       }));
     },
   };

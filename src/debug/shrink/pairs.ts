@@ -15,7 +15,10 @@ export function* leaveOutPairs(from: FailingCase): Conversation {
     const taken = yield* tryAny('pairs of faults', pairs.length, (index) => {
       const pair = pairs[index];
       if (pair === undefined) return null;
-      return withPlan(testCase, (plan) => ({ ...plan, faults: faults.filter((_, i) => i !== pair[0] && i !== pair[1]) }));
+      return withPlan(testCase, (plan) => ({
+        ...plan,
+        faults: faults.filter((_, i) => i !== pair[0] && i !== pair[1]),
+      }));
     });
     if (taken === null) return failing;
     failing = taken.failing;

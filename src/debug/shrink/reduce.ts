@@ -53,7 +53,12 @@ function* sweep<Item>(from: FailingCase, lens: Lens<Item>, variants: Variants, s
  * Returns a function that creates the case without one chunk. Chunks are counted backwards from `end`. The
  * function returns null if nothing would be removed.
  */
-export function leavingOut<Item>(testCase: Case, lens: Lens<Item>, size: number, end: number): (chunk: number) => Case | null {
+export function leavingOut<Item>(
+  testCase: Case,
+  lens: Lens<Item>,
+  size: number,
+  end: number,
+): (chunk: number) => Case | null {
   const items = lens.items(testCase);
   return (chunk) => {
     const last = end - chunk * size;
@@ -67,7 +72,10 @@ export function leavingOut<Item>(testCase: Case, lens: Lens<Item>, size: number,
  * candidate.
  */
 export function* tryWithVariants(
-  pass: string, count: number, make: (index: number) => Case | null, variants: Variants,
+  pass: string,
+  count: number,
+  make: (index: number) => Case | null,
+  variants: Variants,
 ): Conversation<Taken | null> {
   const plain = yield* tryAny(pass, count, make);
   if (plain !== null || variants.count === 0) return plain;

@@ -27,8 +27,12 @@ export function renamed(testCase: Case, newName: NewName, system: System): Case 
     },
     choices: {
       ...testCase.choices,
-      overrides: Object.fromEntries(Object.entries(testCase.choices.overrides)
-        .map(([decision, value]) => [renamedDecision(decision, newName), value])),
+      overrides: Object.fromEntries(
+        Object.entries(testCase.choices.overrides).map(([decision, value]) => [
+          renamedDecision(decision, newName),
+          value,
+        ]),
+      ),
     },
   };
 }
@@ -36,7 +40,8 @@ export function renamed(testCase: Case, newName: NewName, system: System): Case 
 function renamedFault(fault: Fault, newName: NewName): Fault {
   if ('message' in fault) return { ...fault, message: renamedLink(fault.message, newName) };
   const struck = retarget(fault, (target) => (target === 'subject' ? target : newName(target)));
-  return 'at' in struck || struck.when.node === undefined ? struck
+  return 'at' in struck || struck.when.node === undefined
+    ? struck
     : { ...struck, when: { ...struck.when, node: newName(struck.when.node) } };
 }
 
@@ -49,6 +54,8 @@ function renamedDecision(decision: string, newName: NewName): string {
 
 /** Renumbers a link such as `1>2`, and keeps everything after it. */
 function renamedLink(link: string, newName: NewName): string {
-  return link.replace(/^(\d+)>(\d+)/,
-    (_whole, from: string, to: string) => `${newName(Number(from))}>${newName(Number(to))}`);
+  return link.replace(
+    /^(\d+)>(\d+)/,
+    (_whole, from: string, to: string) => `${newName(Number(from))}>${newName(Number(to))}`,
+  );
 }

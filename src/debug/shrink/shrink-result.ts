@@ -33,7 +33,12 @@ export interface ShrinkResult {
 }
 
 export const NOTHING_TO_SHRINK: ShrinkResult = {
-  violation: null, before: null, after: null, attempts: 0, complete: true, case: null,
+  violation: null,
+  before: null,
+  after: null,
+  attempts: 0,
+  complete: true,
+  case: null,
 };
 
 /** Runs the smallest case again and returns it with its expected result. */
@@ -64,8 +69,10 @@ function sizeBefore({ testCase, outcome }: ViolatingRun, system: System): RunSiz
   const { requests, decisions } = whatHappened(testCase, system);
   const isDrawn = testCase.choices.fallback === 'seeded';
   return {
-    ...written, operations: written.operations + requests.length,
-    decisions: isDrawn ? Object.keys(decisions).length : written.decisions, events: outcome.events,
+    ...written,
+    operations: written.operations + requests.length,
+    decisions: isDrawn ? Object.keys(decisions).length : written.decisions,
+    events: outcome.events,
   };
 }
 

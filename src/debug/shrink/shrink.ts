@@ -44,7 +44,7 @@ export function* shrinking(from: FailingCase, system: System): Conversation {
   let plain: FailingCase | null = null;
   for (let start = 1; start <= starts && beyondCalm(best.testCase) > SMALL; start++) {
     const lucky = yield* otherLuck(from, start);
-    const world = lucky === null ? plain ??= yield* shrinkWorld(cut, system) : yield* shrinkWorld(lucky, system);
+    const world = lucky === null ? (plain ??= yield* shrinkWorld(cut, system)) : yield* shrinkWorld(lucky, system);
     const other = yield* shrinkOnce(yield* leaveToLuck(world, start, system), system);
     if (isSmaller(other.testCase, best.testCase)) best = other;
   }
@@ -76,7 +76,8 @@ function* otherLuck(from: FailingCase, start: number): Conversation<FailingCase 
 function otherSeeds(count: number, first = 0): Variants {
   return {
     count,
-    vary: (testCase, i) => withPlan(testCase, (plan) => ({ ...plan, seed: `${plan.seed.slice(0, 30)}~${first + i + 1}` })),
+    vary: (testCase, i) =>
+      withPlan(testCase, (plan) => ({ ...plan, seed: `${plan.seed.slice(0, 30)}~${first + i + 1}` })),
   };
 }
 
@@ -90,7 +91,8 @@ function* shrinkOnce(from: FailingCase, system: System): Conversation {
   if (written === null || Object.keys(written.testCase.choices.overrides).length > MANY_DECISIONS) {
     smaller = yield* shrinkWorld(from, system);
     const rewritten = yield* writeOut(smaller, system);
-    if (rewritten !== null && (written === null || isSmaller(rewritten.testCase, written.testCase))) written = rewritten;
+    if (rewritten !== null && (written === null || isSmaller(rewritten.testCase, written.testCase)))
+      written = rewritten;
   }
   return written === null ? smaller : yield* shrinkEvents(written, system);
 }
@@ -136,10 +138,16 @@ function* wakeUp(failing: FailingCase): Conversation {
   const { testCase } = failing;
   if (testCase.choices.fallback !== 'still') return failing;
   const awake: Case = { ...testCase, choices: { ...testCase.choices, fallback: 'calm' } };
-  const silent = withPlan(awake, (plan) => ({ ...plan, faults: plan.faults.filter(({ type }) => type !== 'fireTimer') }));
+  const silent = withPlan(awake, (plan) => ({
+    ...plan,
+    faults: plan.faults.filter(({ type }) => type !== 'fireTimer'),
+  }));
   const candidates = [silent, awake];
-  const variants = { count: 8, vary: (candidate: Case, i: number): Case =>
-    (i < 4 ? spreadTimes.vary(candidate, i) : shiftedTimes(4).vary(candidate, i - 4)) };
+  const variants = {
+    count: 8,
+    vary: (candidate: Case, i: number): Case =>
+      i < 4 ? spreadTimes.vary(candidate, i) : shiftedTimes(4).vary(candidate, i - 4),
+  };
   const taken = yield* tryWithVariants('timers', candidates.length, (i) => candidates[i] ?? null, variants);
   if (taken === null) return failing;
   const reduced = yield* reduce(taken.failing, faults);

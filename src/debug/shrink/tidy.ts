@@ -18,7 +18,11 @@ export function* tidy(from: FailingCase, system: System): Conversation {
   let failing = from;
   failing = yield* eachFault('lasting faults', failing, (fault) => [lasting(fault)]);
   failing = yield* eachFault('commands', failing, (fault) => plainer(fault, system));
-  failing = yield* firstOf('times', failing, GRIDS_US.map((gridUs) => onGrid(failing.testCase, gridUs)));
+  failing = yield* firstOf(
+    'times',
+    failing,
+    GRIDS_US.map((gridUs) => onGrid(failing.testCase, gridUs)),
+  );
   for (const gridUs of GRIDS_US) failing = yield* eachFault('times', failing, (fault) => [rounded(fault, gridUs)]);
   return yield* firstOf('names', failing, counted(failing.testCase, system));
 }
@@ -32,16 +36,16 @@ function* firstOf(pass: string, failing: FailingCase, cases: readonly Case[]): C
  * Tries to replace each fault, one after the other, with one of its alternatives. The order of the faults
  * does not change.
  */
-function* eachFault(
-  pass: string, from: FailingCase, ways: (fault: Fault) => readonly Fault[],
-): Conversation {
+function* eachFault(pass: string, from: FailingCase, ways: (fault: Fault) => readonly Fault[]): Conversation {
   let failing = from;
   for (let i = 0; i < failing.testCase.plan.faults.length; i++) {
     const { testCase } = failing;
     const fault = testCase.plan.faults[i];
     if (fault === undefined) break;
     const other = ways(fault).filter((way) => JSON.stringify(way) !== JSON.stringify(fault));
-    const cases = other.map((way) => withFault(testCase, i, way)).filter((candidate) => isInOrder(candidate.plan.faults));
+    const cases = other
+      .map((way) => withFault(testCase, i, way))
+      .filter((candidate) => isInOrder(candidate.plan.faults));
     failing = yield* firstOf(pass, failing, cases);
   }
   return failing;
@@ -102,11 +106,15 @@ function withCountedClients(testCase: Case): Case {
   const { clients, operator } = testCase.plan.workload;
   const first = clients + (operator === undefined ? 1 : 2);
   const played = testCase.plan.faults.flatMap((fault) =>
-    (fault.type === 'request' && fault.client !== undefined ? [fault.client] : []));
+    fault.type === 'request' && fault.client !== undefined ? [fault.client] : [],
+  );
   const known = [...new Set(played)].sort((one, other) => one - other);
   return withPlan(testCase, (plan) => ({
     ...plan,
-    faults: plan.faults.map((fault) => (fault.type !== 'request' || fault.client === undefined ? fault
-      : { ...fault, client: first + known.indexOf(fault.client) })),
+    faults: plan.faults.map((fault) =>
+      fault.type !== 'request' || fault.client === undefined
+        ? fault
+        : { ...fault, client: first + known.indexOf(fault.client) },
+    ),
   }));
 }

@@ -26,7 +26,8 @@ export function withoutNode(testCase: Case, node: NodeId, system: System): Case 
 }
 
 function filtered<T>(
-  members: { readonly [name: string]: T }, isKept: (name: string) => boolean,
+  members: { readonly [name: string]: T },
+  isKept: (name: string) => boolean,
 ): { readonly [name: string]: T } {
   return Object.fromEntries(Object.entries(members).filter(([name]) => isKept(name)));
 }

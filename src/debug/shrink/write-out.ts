@@ -27,18 +27,26 @@ export function waysToWrite(testCase: Case, happened: Happened): readonly Case[]
   const { plan } = testCase;
   const played = withoutClients(plan);
   const { requests, struck, fired, decisions } = happened;
-  const isFired = (fault: Fault): boolean => fault.type === 'fireTimer' && fired.some(({ timer }) => timer === fault.timer);
+  const isFired = (fault: Fault): boolean =>
+    fault.type === 'fireTimer' && fired.some(({ timer }) => timer === fault.timer);
   const inPlan = plan.faults.filter((fault) => !isFired(fault));
   const timed = [...inPlan.filter((fault) => 'at' in fault), ...requests];
   const atTimes = [...timed, ...fired, ...struck.filter((fault) => !isFired(fault))];
   const byTriggers = [...timed, ...fired, ...inPlan.filter((fault) => 'when' in fault)];
   const ofWorld = without(decisions, 'client/', 'timer/');
   const tables = [{}, without(ofWorld, 'net/'), without(ofWorld, 'disk/'), ofWorld];
-  const write = (faults: readonly Fault[], fallback: ChoiceTable['fallback'], overrides: Decisions): Case =>
-    ({ ...testCase, plan: { ...played, faults: inOrder(faults) }, choices: { fallback, overrides } });
+  const write = (faults: readonly Fault[], fallback: ChoiceTable['fallback'], overrides: Decisions): Case => ({
+    ...testCase,
+    plan: { ...played, faults: inOrder(faults) },
+    choices: { fallback, overrides },
+  });
   return [
     ...[atTimes, byTriggers].flatMap((faults) => tables.map((overrides) => write(faults, 'still', overrides))),
-    write([...plan.faults.filter((fault) => 'at' in fault), ...requests, ...struck], 'calm', without(decisions, 'client/')),
+    write(
+      [...plan.faults.filter((fault) => 'at' in fault), ...requests, ...struck],
+      'calm',
+      without(decisions, 'client/'),
+    ),
     write([...plan.faults, ...requests], 'calm', without(decisions, 'client/')),
     { ...testCase, choices: { fallback: 'calm', overrides: decisions } },
   ];
@@ -50,7 +58,9 @@ function withoutClients(plan: Plan): Plan {
 }
 
 function without(decisions: Decisions, ...subjects: readonly string[]): Decisions {
-  return Object.fromEntries(Object.entries(decisions).filter(([id]) => !subjects.some((subject) => id.startsWith(subject))));
+  return Object.fromEntries(
+    Object.entries(decisions).filter(([id]) => !subjects.some((subject) => id.startsWith(subject))),
+  );
 }
 
 /** Sorts faults by time, triggered ones first. Faults with the same time keep their order. */

@@ -55,7 +55,8 @@ export class AnswersAfterHeal implements Checker {
       clause: 'no-answer',
       kinds: [way === 'log' ? kind : `${way} ${kind}`],
       message: `${client === PROBE ? 'The probe' : `Client ${client ?? 'nobody'}`} sent a request after all faults had ended, and repeated it for ${
-        (moment.nowUs - sentUs) / 1000} ms. It got no answer.`,
+        (moment.nowUs - sentUs) / 1000
+      } ms. It got no answer.`,
       source: 'Raft §5.4.3, §8',
       involves: known(event),
       awaitedSince: event,

@@ -17,22 +17,41 @@ export class ChangesTakeEffect implements Checker {
   }
 
   onAcknowledged(
-    { id, currentTerm, configuration }: NodeView, position: number, _isOwn: boolean, { wanted }: Asked,
+    { id, currentTerm, configuration }: NodeView,
+    position: number,
+    _isOwn: boolean,
+    { wanted }: Asked,
   ): void {
     if (wanted === null || wanted === undefined) return;
     const { ghosts, report } = this.context;
     if (wanted.type === 'leader') {
       if (ghosts.leaderOf(currentTerm) === wanted.node) return;
-      const message = `Node ${id} answered that it had transferred its leadership to node ${wanted.node}, `
-        + `but node ${wanted.node} does not lead its term ${currentTerm}.`;
-      report({ checker: this, clause: 'transfer-not-made', kinds: ['reply'], message, source: 'dissertation §3.10', node: id });
+      const message =
+        `Node ${id} answered that it had transferred its leadership to node ${wanted.node}, ` +
+        `but node ${wanted.node} does not lead its term ${currentTerm}.`;
+      report({
+        checker: this,
+        clause: 'transfer-not-made',
+        kinds: ['reply'],
+        message,
+        source: 'dissertation §3.10',
+        node: id,
+      });
       return;
     }
     // The node may already use a later configuration than the one that it answers for.
     if (fulfils(configuration, wanted) || fulfils(ghosts.configurationAt(position) ?? configuration, wanted)) return;
-    const learners = configuration.learners.length === 0 ? '' : `, and its learners ${configuration.learners.join(', ')}`;
+    const learners =
+      configuration.learners.length === 0 ? '' : `, and its learners ${configuration.learners.join(', ')}`;
     const message = `Node ${id} answered that ${described(wanted)}, but its voters are ${inWords(configuration)}${learners}.`;
-    report({ checker: this, clause: 'change-not-made', kinds: ['reply'], message, source: 'dissertation §4.1', node: id });
+    report({
+      checker: this,
+      clause: 'change-not-made',
+      kinds: ['reply'],
+      message,
+      source: 'dissertation §4.1',
+      node: id,
+    });
   }
 }
 
@@ -41,21 +60,32 @@ type WantedMembers = Exclude<Wanted, { readonly type: 'leader' }>;
 function fulfils(configuration: ConfigurationView, wanted: WantedMembers): boolean {
   const { voters } = configuration;
   switch (wanted.type) {
-    case 'member': return isMember(configuration, wanted.node);
-    case 'voter': return voters.includes(wanted.node);
-    case 'removed': return !isMember(configuration, wanted.node);
-    case 'voters': return wanted.voters.every((node) => voters.includes(node))
-      && voters.every((node) => wanted.voters.includes(node));
-    default: return unreachable(wanted);
+    case 'member':
+      return isMember(configuration, wanted.node);
+    case 'voter':
+      return voters.includes(wanted.node);
+    case 'removed':
+      return !isMember(configuration, wanted.node);
+    case 'voters':
+      return (
+        wanted.voters.every((node) => voters.includes(node)) && voters.every((node) => wanted.voters.includes(node))
+      );
+    default:
+      return unreachable(wanted);
   }
 }
 
 function described(wanted: WantedMembers): string {
   switch (wanted.type) {
-    case 'member': return `node ${wanted.node} is a member`;
-    case 'voter': return `node ${wanted.node} is a voter`;
-    case 'removed': return `node ${wanted.node} is removed`;
-    case 'voters': return `the voters are ${wanted.voters.join(', ')}`;
-    default: return unreachable(wanted);
+    case 'member':
+      return `node ${wanted.node} is a member`;
+    case 'voter':
+      return `node ${wanted.node} is a voter`;
+    case 'removed':
+      return `node ${wanted.node} is removed`;
+    case 'voters':
+      return `the voters are ${wanted.voters.join(', ')}`;
+    default:
+      return unreachable(wanted);
   }
 }

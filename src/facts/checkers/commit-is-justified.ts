@@ -29,10 +29,19 @@ export class CommitIsJustified implements Checker {
    * quorum of the previous configuration has had it on disk.
    */
   onConfigurationEntry(
-    node: NodeView, _entry: ConfigurationView, _prefixHash: number, previous: ConfigurationView,
+    node: NodeView,
+    _entry: ConfigurationView,
+    _prefixHash: number,
+    previous: ConfigurationView,
   ): void {
     if (node.role !== 'leader' || previous.index < node.log.firstIndex || previous.index > node.commitIndex) return;
-    this.judge(node, previous, previous.index, 'configuration', 'assumed that the configuration was committed at index');
+    this.judge(
+      node,
+      previous,
+      previous.index,
+      'configuration',
+      'assumed that the configuration was committed at index',
+    );
   }
 
   private judgeCommit(node: NodeView): void {
@@ -54,9 +63,7 @@ export class CommitIsJustified implements Checker {
     this.judge(node, node.configuration, commitIndex, 'commit', 'advanced its commit index to');
   }
 
-  private judge(
-    node: NodeView, configuration: ConfigurationView, index: number, kind: string, did: string,
-  ): void {
+  private judge(node: NodeView, configuration: ConfigurationView, index: number, kind: string, did: string): void {
     const { id, currentTerm, log } = node;
     const voters = this.lackingVoters(node, configuration, index);
     if (voters === null) return;
@@ -72,13 +79,13 @@ export class CommitIsJustified implements Checker {
   }
 
   /** Returns a set of voters in which no majority has ever had the log up to `index`, or null if there is none. */
-  private lackingVoters(
-    { log }: NodeView, configuration: ConfigurationView, index: number,
-  ): readonly NodeId[] | null {
+  private lackingVoters({ log }: NodeView, configuration: ConfigurationView, index: number): readonly NodeId[] | null {
     const prefixHash = log.prefixHashAt(index);
     const { ghosts } = this.context;
     const { voters, oldVoters } = configuration;
     if (ghosts.countHeld(voters, index, prefixHash) * 2 <= voters.length) return voters;
-    return oldVoters !== null && ghosts.countHeld(oldVoters, index, prefixHash) * 2 <= oldVoters.length ? oldVoters : null;
+    return oldVoters !== null && ghosts.countHeld(oldVoters, index, prefixHash) * 2 <= oldVoters.length
+      ? oldVoters
+      : null;
   }
 }

@@ -41,11 +41,16 @@ export class CommittedIsForEver implements Checker {
     const last = Math.min(commitIndex, log.lastIndex);
     for (let index = Math.max(previous + 1, log.firstIndex - 1); index <= last; index++) {
       const committed = this.context.ghosts.committed(index);
-      if (committed !== undefined && committed.prefixHash !== log.prefixHashAt(index)) this.tellDiffering(node, index, committed);
+      if (committed !== undefined && committed.prefixHash !== log.prefixHashAt(index))
+        this.tellDiffering(node, index, committed);
     }
   }
 
-  private tellDiffering({ id, log }: NodeView, index: number, before: { readonly term: number; readonly event: number }): void {
+  private tellDiffering(
+    { id, log }: NodeView,
+    index: number,
+    before: { readonly term: number; readonly event: number },
+  ): void {
     this.context.report({
       checker: this,
       clause: 'committed-twice',

@@ -52,8 +52,12 @@ export class CommittedOnQuorum implements Checker {
   /** A follower usually commits what its leader has committed before, with the same configuration. */
   private isKnownSound({ commitIndex, configuration }: NodeView): boolean {
     const { sound } = this;
-    return sound !== null && commitIndex <= sound.index && isSame(configuration, sound.configuration)
-      && configuration.index >= (this.context.ghosts.configuration?.index ?? 0);
+    return (
+      sound !== null &&
+      commitIndex <= sound.index &&
+      isSame(configuration, sound.configuration) &&
+      configuration.index >= (this.context.ghosts.configuration?.index ?? 0)
+    );
   }
 
   private judge({ id, commitIndex, configuration: own }: NodeView, kind: string): void {
@@ -66,8 +70,10 @@ export class CommittedOnQuorum implements Checker {
     if (this.sound !== null && index <= this.sound.index && isSame(configuration, this.sound.configuration)) return;
     const { voters, oldVoters } = configuration;
     const lacking = this.countLacking(voters, index);
-    if (lacking * 2 <= voters.length
-      || (oldVoters !== null && this.countLacking(oldVoters, index) * 2 <= oldVoters.length)) {
+    if (
+      lacking * 2 <= voters.length ||
+      (oldVoters !== null && this.countLacking(oldVoters, index) * 2 <= oldVoters.length)
+    ) {
       this.sound = { configuration, index };
       return;
     }
@@ -76,7 +82,7 @@ export class CommittedOnQuorum implements Checker {
       clause: 'quorum-without-committed',
       kinds: [kind],
       message: `Node ${id} knows that the log is committed up to index ${index}, but ${lacking} of the ${voters.length} voters have not stored the log up to that index. They could elect a leader that lacks committed entries.`,
-      source: 'Raft §5.4.3; etcd\'s specification, CommittedIsDurable',
+      source: "Raft §5.4.3; etcd's specification, CommittedIsDurable",
       node: id,
     });
   }

@@ -22,27 +22,51 @@ export class ConfigurationRules implements Checker {
   onConfiguration(node: NodeView, _previous: ConfigurationView, used: ConfigurationView): void {
     const { id, configuration } = node;
     if (isSame(configuration, used)) return;
-    this.tell(node, 'not-the-newest-in-the-log', 'configuration', 'dissertation §4.1',
+    this.tell(
+      node,
+      'not-the-newest-in-the-log',
+      'configuration',
+      'dissertation §4.1',
       `Node ${id} uses the configuration at index ${used.index} (voters ${inWords(used)}), but the newest one in its log is at index ${
-        configuration.index} (voters ${inWords(configuration)}).`);
+        configuration.index
+      } (voters ${inWords(configuration)}).`,
+    );
   }
 
   /** Only leaders create configurations, so those that followers append have been checked before. */
   onConfigurationEntry(
-    node: NodeView, entry: ConfigurationView, _prefixHash: number, previous: ConfigurationView,
+    node: NodeView,
+    entry: ConfigurationView,
+    _prefixHash: number,
+    previous: ConfigurationView,
   ): void {
     const { id, role, currentTerm, log, commitIndex } = node;
     if (role !== 'leader') return;
     const start = `Node ${id}, the leader of term ${currentTerm}, appended a configuration at index ${entry.index}`;
     if (!this.isCommitted(node, previous)) {
-      this.tell(node, 'two-changes-at-once', 'append', 'dissertation §4.1',
-        `${start} although the previous one, at index ${previous.index}, was not committed.`);
+      this.tell(
+        node,
+        'two-changes-at-once',
+        'append',
+        'dissertation §4.1',
+        `${start} although the previous one, at index ${previous.index}, was not committed.`,
+      );
     } else if (!isOfTerm(log, commitIndex, currentTerm)) {
-      this.tell(node, 'no-entry-of-this-term-committed', 'append', 'erratum to dissertation §4.1, of 2015',
-        `${start} although no entry of its own term was committed yet.`);
+      this.tell(
+        node,
+        'no-entry-of-this-term-committed',
+        'append',
+        'erratum to dissertation §4.1, of 2015',
+        `${start} although no entry of its own term was committed yet.`,
+      );
     } else if (!quorumsMeet(previous, entry)) {
-      this.tell(node, 'quorums-do-not-meet', 'append', 'dissertation §4.1, Fig. 4.3',
-        `${start} with the voters ${inWords(entry)}; before, they were ${inWords(previous)}. A majority of the old voters and a majority of the new ones may have no node in common.`);
+      this.tell(
+        node,
+        'quorums-do-not-meet',
+        'append',
+        'dissertation §4.1, Fig. 4.3',
+        `${start} with the voters ${inWords(entry)}; before, they were ${inWords(previous)}. A majority of the old voters and a majority of the new ones may have no node in common.`,
+      );
     }
   }
 
@@ -50,8 +74,11 @@ export class ConfigurationRules implements Checker {
    * Whether the leader or any other node has committed this configuration, in the current step at the latest.
    */
   private isCommitted({ commitIndex, log }: NodeView, { index }: ConfigurationView): boolean {
-    return index <= commitIndex || index < log.firstIndex
-      || this.context.ghosts.committed(index)?.prefixHash === log.prefixHashAt(index);
+    return (
+      index <= commitIndex ||
+      index < log.firstIndex ||
+      this.context.ghosts.committed(index)?.prefixHash === log.prefixHashAt(index)
+    );
   }
 
   private tell(node: NodeView, clause: string, kind: string, source: string, message: string): void {
@@ -64,12 +91,14 @@ function isOfTerm(log: LogView, index: number, term: number): boolean {
 }
 
 function isSame(one: ConfigurationView, other: ConfigurationView): boolean {
-  return one.index === other.index
-    && areEqual(one.voters, other.voters)
-    && areEqual(one.learners, other.learners)
-    && (one.oldVoters === null
+  return (
+    one.index === other.index &&
+    areEqual(one.voters, other.voters) &&
+    areEqual(one.learners, other.learners) &&
+    (one.oldVoters === null
       ? other.oldVoters === null
-      : other.oldVoters !== null && areEqual(one.oldVoters, other.oldVoters));
+      : other.oldVoters !== null && areEqual(one.oldVoters, other.oldVoters))
+  );
 }
 
 function areEqual(one: readonly NodeId[], other: readonly NodeId[]): boolean {
@@ -82,10 +111,12 @@ function areEqual(one: readonly NodeId[], other: readonly NodeId[]): boolean {
  * majorities of one pair of sets always meet.
  */
 function quorumsMeet(one: ConfigurationView, other: ConfigurationView): boolean {
-  return majoritiesMeet(one.voters, other.voters)
-    || (one.oldVoters !== null && majoritiesMeet(one.oldVoters, other.voters))
-    || (other.oldVoters !== null && majoritiesMeet(one.voters, other.oldVoters))
-    || (one.oldVoters !== null && other.oldVoters !== null && majoritiesMeet(one.oldVoters, other.oldVoters));
+  return (
+    majoritiesMeet(one.voters, other.voters) ||
+    (one.oldVoters !== null && majoritiesMeet(one.oldVoters, other.voters)) ||
+    (other.oldVoters !== null && majoritiesMeet(one.voters, other.oldVoters)) ||
+    (one.oldVoters !== null && other.oldVoters !== null && majoritiesMeet(one.oldVoters, other.oldVoters))
+  );
 }
 
 /**
@@ -95,7 +126,6 @@ function quorumsMeet(one: ConfigurationView, other: ConfigurationView): boolean 
  */
 function majoritiesMeet(one: readonly NodeId[], other: readonly NodeId[]): boolean {
   const shared = one.filter((node) => other.includes(node)).length;
-  const needed = ({ length }: readonly NodeId[]): number =>
-    Math.max(0, Math.floor(length / 2) + 1 - (length - shared));
+  const needed = ({ length }: readonly NodeId[]): number => Math.max(0, Math.floor(length / 2) + 1 - (length - shared));
   return needed(one) + needed(other) > shared;
 }

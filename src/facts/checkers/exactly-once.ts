@@ -36,9 +36,7 @@ export class ExactlyOnce implements Checker {
     });
   }
 
-  onAcknowledged(
-    node: NodeView, position: number, _isOwn: boolean, asked: Asked, value: AnsweredValue,
-  ): void {
+  onAcknowledged(node: NodeView, position: number, _isOwn: boolean, asked: Asked, value: AnsweredValue): void {
     const { ghosts, report } = this.context;
     const { session, sequence } = asked;
     if (session === 0) return;
@@ -47,11 +45,20 @@ export class ExactlyOnce implements Checker {
     if (first === undefined) this.answers.set(asked, value);
     if (effect === position && (first === undefined || first === value)) return;
     const start = `Node ${node.id} answered command ${sequence} of session ${session} with`;
-    const [clause, message] = effect !== position
-      ? ['answered-another-index', `${start} index ${position}, but it ${effect === undefined ? 'never took effect' : `took effect at index ${effect}`}.`]
-      : ['answered-another-value', `${start} a different value than before.`];
+    const [clause, message] =
+      effect !== position
+        ? [
+            'answered-another-index',
+            `${start} index ${position}, but it ${effect === undefined ? 'never took effect' : `took effect at index ${effect}`}.`,
+          ]
+        : ['answered-another-value', `${start} a different value than before.`];
     report({
-      checker: this, clause, kinds: ['reply'], message, source: SOURCE, node: node.id,
+      checker: this,
+      clause,
+      kinds: ['reply'],
+      message,
+      source: SOURCE,
+      node: node.id,
       involves: known(effect === undefined ? undefined : ghosts.applied(effect)?.event),
     });
   }

@@ -17,27 +17,53 @@ export class IndexOrder implements Checker {
     this.context = context;
   }
 
-  onStep(node: NodeView, termBefore: number, commitBefore: number, appliedBefore: number, snapshotBefore: number): void {
+  onStep(
+    node: NodeView,
+    termBefore: number,
+    commitBefore: number,
+    appliedBefore: number,
+    snapshotBefore: number,
+  ): void {
     const { currentTerm, commitIndex, lastApplied, log } = node;
     const snapshot = node.snapshot?.index ?? 0;
     if (currentTerm < termBefore) this.tellFall(node, 'term-fell', termBefore, currentTerm);
     else if (commitIndex < commitBefore) this.tellFall(node, 'commit-fell', commitBefore, commitIndex);
     else if (snapshot < snapshotBefore) this.tellFall(node, 'snapshot-fell', snapshotBefore, snapshot);
     else if (lastApplied < appliedBefore) this.tellFall(node, 'applied-fell', appliedBefore, lastApplied);
-    if (log.firstIndex - 1 > snapshot || snapshot > lastApplied || lastApplied > commitIndex || commitIndex > log.lastIndex) {
+    if (
+      log.firstIndex - 1 > snapshot ||
+      snapshot > lastApplied ||
+      lastApplied > commitIndex ||
+      commitIndex > log.lastIndex
+    ) {
       this.tellDisorder(node, snapshot);
     }
   }
 
-  private tellDisorder({ id, commitIndex, lastApplied, log: { firstIndex, lastIndex } }: NodeView, snapshot: number): void {
+  private tellDisorder(
+    { id, commitIndex, lastApplied, log: { firstIndex, lastIndex } }: NodeView,
+    snapshot: number,
+  ): void {
     if (firstIndex - 1 > snapshot) {
-      this.tell(id, 'compacted-beyond-snapshot', `has a log that starts at index ${firstIndex}, but its snapshot ends at index ${snapshot}`);
+      this.tell(
+        id,
+        'compacted-beyond-snapshot',
+        `has a log that starts at index ${firstIndex}, but its snapshot ends at index ${snapshot}`,
+      );
     }
     if (snapshot > lastApplied) {
-      this.tell(id, 'snapshot-beyond-applied', `has a snapshot up to index ${snapshot}, but has applied the log only up to index ${lastApplied}`);
+      this.tell(
+        id,
+        'snapshot-beyond-applied',
+        `has a snapshot up to index ${snapshot}, but has applied the log only up to index ${lastApplied}`,
+      );
     }
     if (lastApplied > commitIndex) {
-      this.tell(id, 'applied-beyond-commit', `has applied the log up to index ${lastApplied}, beyond its commit index ${commitIndex}`);
+      this.tell(
+        id,
+        'applied-beyond-commit',
+        `has applied the log up to index ${lastApplied}, beyond its commit index ${commitIndex}`,
+      );
     }
     if (commitIndex > lastIndex) {
       this.tell(id, 'commit-beyond-log', `has commit index ${commitIndex}, but its log ends at index ${lastIndex}`);
@@ -58,6 +84,7 @@ export class IndexOrder implements Checker {
 const FALLS = {
   'term-fell': (from: number, to: number) => `went back from term ${from} to ${to}`,
   'commit-fell': (from: number, to: number) => `lowered its commit index from ${from} to ${to}`,
-  'snapshot-fell': (from: number, to: number) => `went back from a snapshot up to index ${from} to one up to index ${to}`,
+  'snapshot-fell': (from: number, to: number) =>
+    `went back from a snapshot up to index ${from} to one up to index ${to}`,
   'applied-fell': (from: number, to: number) => `lowered lastApplied from ${from} to ${to}`,
 };

@@ -31,9 +31,14 @@ export class LeaderCompleteness implements Checker {
     const index = Math.min(node.commitIndex, ghosts.committedIndex);
     for (const leader of ghosts.leaders) {
       if (leader.currentTerm <= node.currentTerm || !this.lacks(leader, index)) continue;
-      this.tell(leader, index, 'commit',
-        `Node ${node.id}, the leader of term ${node.currentTerm}, committed index ${index}, but the log of node ${leader.id
-        }, the leader of term ${leader.currentTerm},`);
+      this.tell(
+        leader,
+        index,
+        'commit',
+        `Node ${node.id}, the leader of term ${node.currentTerm}, committed index ${index}, but the log of node ${
+          leader.id
+        }, the leader of term ${leader.currentTerm},`,
+      );
       return;
     }
   }

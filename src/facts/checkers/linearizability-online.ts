@@ -73,9 +73,10 @@ export class LinearizabilityOnline implements Checker {
 
   private tell(completed: Completed, behind: Completed, began: number): void {
     const { asked, position } = completed;
-    const [clause, what] = asked.kind === 'read' || asked.way !== 'log'
-      ? ['read-went-back', `read the state at index ${position}`]
-      : ['effect-before-invocation', `took effect at index ${position}`];
+    const [clause, what] =
+      asked.kind === 'read' || asked.way !== 'log'
+        ? ['read-went-back', `read the state at index ${position}`]
+        : ['effect-before-invocation', `took effect at index ${position}`];
     this.context.report({
       checker: this,
       clause,
@@ -91,14 +92,17 @@ export class LinearizabilityOnline implements Checker {
 const MODEL = valueModel('kv', null);
 
 function evidence(both: readonly Completed[]): readonly string[] {
-  const lines = evidenceOf(both.map(({ asked, value, calledUs, answeredUs }) => ({
-    process: asked.client ?? 0,
-    input: asked.call,
-    output: value,
-    isOpen: false,
-    call: { line: 0, time: calledUs },
-    answer: { line: 0, time: answeredUs },
-  })), (call, answer) => (call === null ? 'open a session' : MODEL.describe(call, answer, false)));
+  const lines = evidenceOf(
+    both.map(({ asked, value, calledUs, answeredUs }) => ({
+      process: asked.client ?? 0,
+      input: asked.call,
+      output: value,
+      isOpen: false,
+      call: { line: 0, time: calledUs },
+      answer: { line: 0, time: answeredUs },
+    })),
+    (call, answer) => (call === null ? 'open a session' : MODEL.describe(call, answer, false)),
+  );
   return both.map(({ position }, i) => `${lines[i] ?? ''}, at index ${position}`);
 }
 

@@ -64,8 +64,10 @@ export class Linearizability implements Checker {
     const { key, operations } = judged.counterexample;
     const types = [...new Set(operations.map(({ input }) => input.type))].sort();
     const where = `on key ${JSON.stringify(key ?? '')}`;
-    const what = operations.length === 1 ? `The answer to this operation ${where} is not possible in a linearizable store`
-      : `These ${operations.length} operations ${where} have no order that a linearizable store allows`;
+    const what =
+      operations.length === 1
+        ? `The answer to this operation ${where} is not possible in a linearizable store`
+        : `These ${operations.length} operations ${where} have no order that a linearizable store allows`;
     this.context.report({
       checker: this,
       clause: 'no-legal-order',

@@ -89,7 +89,12 @@ export class LivenessAfterHeal implements Checker {
     if (!canServe(this.context.ghosts)) return;
     const message = `The cluster did not recover in time after all faults had ended: ${lack.what}.`;
     this.context.report({
-      checker: this, clause: lack.clause, kinds: ['end'], message, source: 'Raft §5.4.3, §9.3', awaitedSince: this.healedAt,
+      checker: this,
+      clause: lack.clause,
+      kinds: ['end'],
+      message,
+      source: 'Raft §5.4.3, §9.3',
+      awaitedSince: this.healedAt,
     });
   }
 
@@ -102,13 +107,17 @@ export class LivenessAfterHeal implements Checker {
     const { moment, ghosts } = this.context;
     if (isLost(ghosts)) return undefined;
     const leader = moment.nowUs - this.lastChangeUs < this.stableUs ? undefined : soleLeader(ghosts);
-    if (leader === undefined) return { clause: 'no-stable-leader', what: `no leader was stable for ${this.stableUs / 1000} ms` };
+    if (leader === undefined)
+      return { clause: 'no-stable-leader', what: `no leader was stable for ${this.stableUs / 1000} ms` };
     if (!this.readSucceeded) return { clause: 'read-failed', what: 'a new read did not succeed' };
     if (!this.writeSucceeded) return { clause: 'write-failed', what: 'a new write did not succeed' };
     const unfinished = unfinishedBy(leader, ghosts);
     if (unfinished !== undefined) return unfinished;
     if (leader.commitIndex >= this.acknowledged) return undefined;
-    return { clause: 'nodes-differ', what: `the nodes did not commit index ${this.acknowledged}, which had been acknowledged to a client` };
+    return {
+      clause: 'nodes-differ',
+      what: `the nodes did not commit index ${this.acknowledged}, which had been acknowledged to a client`,
+    };
   }
 }
 
@@ -151,9 +160,11 @@ function unfinishedBy(leader: NodeView, { nodes, gone }: Ghosts): Lack | undefin
 
 function equal(node: NodeView, leader: NodeView): boolean {
   const { lastIndex } = leader.log;
-  return node.currentTerm === leader.currentTerm
-    && node.commitIndex === lastIndex
-    && node.lastApplied === lastIndex
-    && node.log.lastIndex === lastIndex
-    && node.log.prefixHashAt(lastIndex) === leader.log.prefixHashAt(lastIndex);
+  return (
+    node.currentTerm === leader.currentTerm &&
+    node.commitIndex === lastIndex &&
+    node.lastApplied === lastIndex &&
+    node.log.lastIndex === lastIndex &&
+    node.log.prefixHashAt(lastIndex) === leader.log.prefixHashAt(lastIndex)
+  );
 }

@@ -119,7 +119,8 @@ export class LivenessUnderPartitions implements Checker {
     if (from !== 'leader') return;
     this.leadLostUs = moment.nowUs;
     if (moment.nowUs - this.sinceUs > this.spanUs) this.beginNow();
-    if (++this.leadsLost >= RESTLESS) this.tell('leader-does-not-stay', `lost its leader ${this.leadsLost} times`, node);
+    if (++this.leadsLost >= RESTLESS)
+      this.tell('leader-does-not-stay', `lost its leader ${this.leadsLost} times`, node);
   }
 
   onEnd(): void {
@@ -128,7 +129,8 @@ export class LivenessUnderPartitions implements Checker {
 
   private receiveUnderCut(to: NodeId, lead: Lead | undefined): void {
     // The followers of a new leader have waited for its messages only since its election.
-    if (lead !== undefined && this.context.moment.nowUs - (lead.arrivedUs[to] ?? lead.sinceUs) > this.lateUs) this.beginNow();
+    if (lead !== undefined && this.context.moment.nowUs - (lead.arrivedUs[to] ?? lead.sinceUs) > this.lateUs)
+      this.beginNow();
     this.heardIn[to] = this.span;
     this.look();
   }
@@ -148,8 +150,9 @@ export class LivenessUnderPartitions implements Checker {
   }
 
   private hasRival({ id, currentTerm }: NodeView): boolean {
-    return this.context.ghosts.nodes.some((other) =>
-      other.id !== id && other.up && other.role === 'candidate' && other.currentTerm === currentTerm);
+    return this.context.ghosts.nodes.some(
+      (other) => other.id !== id && other.up && other.role === 'candidate' && other.currentTerm === currentTerm,
+    );
   }
 
   private look(): void {
@@ -163,7 +166,12 @@ export class LivenessUnderPartitions implements Checker {
     if (waitUs < this.spanUs && !this.couldReturn()) return;
     const [idle] = ghosts.leaders;
     if (idle === undefined) this.tell('no-leader', 'elected no leader');
-    else this.tell('leader-without-majority', `kept node ${idle.id} as its leader, which is not connected to a majority`, idle);
+    else
+      this.tell(
+        'leader-without-majority',
+        `kept node ${idle.id} as its leader, which is not connected to a majority`,
+        idle,
+      );
   }
 
   private couldReturn(): boolean {
@@ -191,7 +199,12 @@ export class LivenessUnderPartitions implements Checker {
     const message = `For ${(this.context.moment.nowUs - this.sinceUs) / 1000} ms, nodes ${connected.join(', ')} (a majority of the voters) were all connected to each other, and there was no other fault. But the cluster ${what}.`;
     const source = 'Howard & Abraham 2020; dissertation §6.2, §9.6';
     this.context.report({
-      checker: this, clause, kinds: ['silence'], message, source, awaitedSince: this.sinceEvent,
+      checker: this,
+      clause,
+      kinds: ['silence'],
+      message,
+      source,
+      awaitedSince: this.sinceEvent,
       ...(node === undefined ? {} : { node: node.id }),
     });
   }
@@ -207,16 +220,15 @@ export class LivenessUnderPartitions implements Checker {
     for (const node of ghosts.nodes) {
       if (node.up && node.configuration.index !== configuration.index) return undefined;
     }
-    const able = configuration.voters.filter((voter) =>
-      ghosts.node(voter)?.up === true && this.heardIn[voter] === this.span);
+    const able = configuration.voters.filter(
+      (voter) => ghosts.node(voter)?.up === true && this.heardIn[voter] === this.span,
+    );
     return majorityAmong(able, configuration.voters.length, this.cut);
   }
 }
 
 /** Finds more than half of `size` voters that are all in `able` and connected to each other. */
-function majorityAmong(
-  able: readonly NodeId[], size: number, cut: ReadonlySet<number>,
-): readonly NodeId[] | undefined {
+function majorityAmong(able: readonly NodeId[], size: number, cut: ReadonlySet<number>): readonly NodeId[] | undefined {
   if (size > MOST_VOTERS) return undefined;
   for (let mask = 0; mask < 1 << able.length; mask++) {
     const group = able.filter((_voter, i) => ((mask >> i) & 1) === 1);

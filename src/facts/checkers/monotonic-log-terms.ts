@@ -25,13 +25,21 @@ export class MonotonicLogTerms implements Checker {
     const last = log.termAt(log.lastIndex);
     if (last <= currentTerm) return;
     const message = `Node ${id} started in term ${currentTerm}, but its log ends with an entry of term ${last}.`;
-    this.context.report({ checker: this, clause: 'term-not-reached', kinds: ['boot'], message, source: SOURCE, node: id });
+    this.context.report({
+      checker: this,
+      clause: 'term-not-reached',
+      kinds: ['boot'],
+      message,
+      source: SOURCE,
+      node: id,
+    });
   }
 
   private tellAppended(node: NodeView, index: number, term: number, before: number): void {
-    const message = term < before
-      ? `Node ${node.id} appended an entry of term ${term} at index ${index}, after one of term ${before}.`
-      : `Node ${node.id} has an entry of term ${term} at index ${index}, but is itself still in term ${node.currentTerm}.`;
+    const message =
+      term < before
+        ? `Node ${node.id} appended an entry of term ${term} at index ${index}, after one of term ${before}.`
+        : `Node ${node.id} has an entry of term ${term} at index ${index}, but is itself still in term ${node.currentTerm}.`;
     const clause = term < before ? 'term-fell' : 'term-not-reached';
     this.context.report({ checker: this, clause, kinds: ['append'], message, source: SOURCE, node: node.id });
   }

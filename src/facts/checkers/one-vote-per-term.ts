@@ -60,9 +60,13 @@ export class OneVotePerTerm implements Checker {
     const lacking = setWithoutMajority(configuration, cast);
     if (lacking === undefined) return;
     const untallied = setWithoutMajority(configuration, votes);
-    const [clause, what] = untallied === undefined
-      ? ['votes-never-cast', cast.length === 0 ? 'but no node had voted for it' : `but only ${cast.join(', ')} had voted for it`]
-      : ['no-quorum', `which are not a majority of the voters ${untallied.join(', ')}`];
+    const [clause, what] =
+      untallied === undefined
+        ? [
+            'votes-never-cast',
+            cast.length === 0 ? 'but no node had voted for it' : `but only ${cast.join(', ')} had voted for it`,
+          ]
+        : ['no-quorum', `which are not a majority of the voters ${untallied.join(', ')}`];
     this.context.report({
       checker: this,
       clause,

@@ -26,17 +26,31 @@ export class PersistBeforeSend implements Checker {
   onGrantMade(node: NodeView, term: number, candidate: NodeId, journal: JournalView): void {
     const vote = journal.voteIn(term);
     if (vote?.votedFor === candidate || (vote === undefined && journal.passedAt(term) !== undefined)) return;
-    const holds = vote === undefined ? 'has no record of that term' : `contains ${vote.votedFor === null ? 'no vote' : `a vote for node ${vote.votedFor}`}`;
-    this.tell(node, 'vote-not-written', 'grant',
-      `Node ${node.id} voted for node ${candidate} in term ${term}, but its journal ${holds}.`);
+    const holds =
+      vote === undefined
+        ? 'has no record of that term'
+        : `contains ${vote.votedFor === null ? 'no vote' : `a vote for node ${vote.votedFor}`}`;
+    this.tell(
+      node,
+      'vote-not-written',
+      'grant',
+      `Node ${node.id} voted for node ${candidate} in term ${term}, but its journal ${holds}.`,
+    );
   }
 
   onGrantLeft(node: NodeView, term: number, candidate: NodeId, journal: JournalView, madeAt: number): void {
     const vote = journal.voteIn(term);
-    const position = vote === undefined ? journal.passedAt(term) : vote.votedFor === candidate ? vote.position : undefined;
+    const position =
+      vote === undefined ? journal.passedAt(term) : vote.votedFor === candidate ? vote.position : undefined;
     if (position === undefined || position > madeAt || position <= journal.durableLength) return;
-    this.tell(node, 'vote-not-durable', 'grant', `Node ${node.id} sent its vote for node ${candidate} in term ${term
-    } before it was on disk (the vote is record ${position} of its journal, of which ${journal.durableLength} were durable).`);
+    this.tell(
+      node,
+      'vote-not-durable',
+      'grant',
+      `Node ${node.id} sent its vote for node ${candidate} in term ${
+        term
+      } before it was on disk (the vote is record ${position} of its journal, of which ${journal.durableLength} were durable).`,
+    );
   }
 
   onLeader(node: NodeView, votes: readonly NodeId[], journal: JournalView): void {
@@ -44,11 +58,14 @@ export class PersistBeforeSend implements Checker {
     if (!votes.includes(id)) return;
     const vote = journal.voteIn(currentTerm);
     if (vote?.votedFor === id && vote.position <= journal.durableLength) return;
-    const [clause, why] = vote?.votedFor === id
-      ? ['vote-not-durable', 'is not durable']
-      : ['vote-not-written', 'is not in its journal'];
-    this.tell(node, clause, 'becomeLeader',
-      `Node ${id} counted its own vote to become leader of term ${currentTerm}, but that vote ${why}.`);
+    const [clause, why] =
+      vote?.votedFor === id ? ['vote-not-durable', 'is not durable'] : ['vote-not-written', 'is not in its journal'];
+    this.tell(
+      node,
+      clause,
+      'becomeLeader',
+      `Node ${id} counted its own vote to become leader of term ${currentTerm}, but that vote ${why}.`,
+    );
   }
 
   onAckMade(node: NodeView, term: number, matchIndex: number, journal: JournalView): void {
@@ -63,7 +80,8 @@ export class PersistBeforeSend implements Checker {
     // The same holds if the reply was created after the write.
     if (madeAt === journal.length && node.currentTerm !== term) return;
     const position = journal.positionOf(matchIndex);
-    if (position <= madeAt && position > journal.durableLength) this.tellAck(node, 'entry-not-durable', term, matchIndex, journal);
+    if (position <= madeAt && position > journal.durableLength)
+      this.tellAck(node, 'entry-not-durable', term, matchIndex, journal);
   }
 
   private tellAck(node: NodeView, clause: AckClause, term: number, matchIndex: number, journal: JournalView): void {
@@ -73,7 +91,12 @@ export class PersistBeforeSend implements Checker {
 
   private tell(node: NodeView, clause: string, kind: string, message: string): void {
     this.context.report({
-      checker: this, clause, kinds: [kind], message, source: 'Raft Fig. 2, "Persistent state on all servers"', node: node.id,
+      checker: this,
+      clause,
+      kinds: [kind],
+      message,
+      source: 'Raft Fig. 2, "Persistent state on all servers"',
+      node: node.id,
     });
   }
 }
@@ -97,8 +120,10 @@ const WRONG_ACKS: { readonly [clause in AckClause]: (journal: JournalView, match
   'term-not-written': ({ term }) => `, but its journal ends in term ${term}`,
   'entry-not-written': ({ log }) => `, but the log in its journal ends at index ${log.lastIndex}`,
   'other-entry-written': () => ', but its journal differs from its log in memory up to that index',
-  'entry-not-durable': (journal, matchIndex) => ` before that entry was on disk (it is record ${
-    journal.positionOf(matchIndex)} of its journal, of which ${journal.durableLength} were durable)`,
+  'entry-not-durable': (journal, matchIndex) =>
+    ` before that entry was on disk (it is record ${journal.positionOf(
+      matchIndex,
+    )} of its journal, of which ${journal.durableLength} were durable)`,
 };
 
 function isShown({ firstIndex, lastIndex }: LogView, index: number): boolean {

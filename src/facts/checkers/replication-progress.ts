@@ -17,23 +17,32 @@ export class ReplicationProgress implements Checker {
     this.context = context;
   }
 
-  onProgress(
-    node: NodeView, follower: NodeId, previous: number, matchIndex: number, nextIndex: number,
-  ): void {
+  onProgress(node: NodeView, follower: NodeId, previous: number, matchIndex: number, nextIndex: number): void {
     const { log } = node;
     if (matchIndex < previous) {
       this.tell(node, 'match-fell', `lowered matchIndex of node ${follower} from ${previous} to ${matchIndex}`);
     } else if (matchIndex >= nextIndex) {
-      this.tell(node, 'match-not-below-next',
-        `has nextIndex ${nextIndex} for node ${follower}, but it must be above its matchIndex ${matchIndex}`);
+      this.tell(
+        node,
+        'match-not-below-next',
+        `has nextIndex ${nextIndex} for node ${follower}, but it must be above its matchIndex ${matchIndex}`,
+      );
     } else if (matchIndex === previous) {
       return;
     } else if (matchIndex > log.lastIndex) {
-      this.tell(node, 'match-beyond-log',
-        `raised matchIndex of node ${follower} to ${matchIndex}, but its own log ends at index ${log.lastIndex}`);
+      this.tell(
+        node,
+        'match-beyond-log',
+        `raised matchIndex of node ${follower} to ${matchIndex}, but its own log ends at index ${log.lastIndex}`,
+      );
     } else if (!this.hasHeld(follower, node, matchIndex)) {
-      this.tell(node, 'match-never-held', `raised matchIndex of node ${follower} from ${previous} to ${matchIndex
-      }, but that node has never had the leader's log on disk up to there`);
+      this.tell(
+        node,
+        'match-never-held',
+        `raised matchIndex of node ${follower} from ${previous} to ${
+          matchIndex
+        }, but that node has never had the leader's log on disk up to there`,
+      );
     }
   }
 

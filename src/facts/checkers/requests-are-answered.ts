@@ -142,12 +142,17 @@ export class RequestsAreAnswered implements Checker {
     const first = this.waiting[0];
     if (first === undefined || moment.nowUs - Math.max(this.sinceUs, moment.freeSinceUs ?? 0) <= this.limitUs) return;
     if (!this.isHealthy() || this.needsWrite()) return;
-    const { node: { id }, asked: { kind }, event } = first;
+    const {
+      node: { id },
+      asked: { kind },
+      event,
+    } = first;
     report({
       checker: this,
       clause: 'no-answer',
       kinds: [kind],
-      message: `Node ${id} has not answered ${NAMES[kind]}. For ${(moment.nowUs - this.sinceUs) / 1000
+      message: `Node ${id} has not answered ${NAMES[kind]}. For ${
+        (moment.nowUs - this.sinceUs) / 1000
       } ms, the cluster had a leader, no fault occurred, and nothing happened that the request had to wait for.`,
       source: 'Raft §8, §5.4.3',
       node: id,
@@ -158,8 +163,12 @@ export class RequestsAreAnswered implements Checker {
 
   private isHealthy(): boolean {
     const [leader, other] = this.context.ghosts.leaders;
-    return leader !== undefined && other === undefined && this.closedLinks === 0
-      && isQuorum(leader.configuration, [...this.up]);
+    return (
+      leader !== undefined &&
+      other === undefined &&
+      this.closedLinks === 0 &&
+      isQuorum(leader.configuration, [...this.up])
+    );
   }
 
   /** A leader can serve reads only after it has committed an entry of its term. If it adds none itself, a client must write. */
@@ -175,6 +184,10 @@ function isForAnyNode({ way }: Asked): boolean {
 }
 
 const NAMES: { readonly [kind in Asked['kind']]: string } = {
-  operation: 'an operation', openSession: 'a request for a session', read: 'a read', change: 'a membership change',
-  transfer: 'a leadership transfer', snapshot: 'a request for a snapshot',
+  operation: 'an operation',
+  openSession: 'a request for a session',
+  read: 'a read',
+  change: 'a membership change',
+  transfer: 'a leadership transfer',
+  snapshot: 'a request for a snapshot',
 };

@@ -30,12 +30,21 @@ export class RoleChanges implements Checker {
     const { id, currentTerm, role } = node;
     if (from !== 'leader' || currentTerm > fromTerm || isRemoved(node)) return;
     if (this.checkQuorumUs === null) {
-      this.tell(node, 'stepped-down-without-a-higher-term', role,
-        `Node ${id}, the leader of term ${fromTerm}, became a ${role} of the same term (${currentTerm}).`);
+      this.tell(
+        node,
+        'stepped-down-without-a-higher-term',
+        role,
+        `Node ${id}, the leader of term ${fromTerm}, became a ${role} of the same term (${currentTerm}).`,
+      );
     } else if (role !== 'follower' || withoutQuorumUs < this.checkQuorumUs) {
-      this.tell(node, 'stepped-down-with-a-quorum', role,
+      this.tell(
+        node,
+        'stepped-down-with-a-quorum',
+        role,
         `Node ${id}, the leader of term ${fromTerm}, became a ${role} of the same term (${currentTerm}). It had heard from a majority ${
-          withoutQuorumUs / 1000} ms before, but CheckQuorum waits for ${this.checkQuorumUs / 1000} ms.`);
+          withoutQuorumUs / 1000
+        } ms before, but CheckQuorum waits for ${this.checkQuorumUs / 1000} ms.`,
+      );
     }
   }
 
@@ -45,22 +54,33 @@ export class RoleChanges implements Checker {
     const before = this.led.get(currentTerm);
     if (before === undefined) this.led.set(currentTerm, [id]);
     else if (!before.includes(id)) before.push(id);
-    else this.tell(node, 'leader-twice', 'becomeLeader', `Node ${id} became leader of term ${currentTerm} a second time.`);
+    else
+      this.tell(node, 'leader-twice', 'becomeLeader', `Node ${id} became leader of term ${currentTerm} a second time.`);
   }
 
   onVote(node: NodeView, previous: NodeId | null, previousTerm: number): void {
     const { id, currentTerm, votedFor } = node;
     if (previous === null || previousTerm !== currentTerm) return;
-    this.tell(node, 'vote-changed', 'vote',
-      `Node ${id} changed its vote in term ${currentTerm} from node ${previous} to ${votedFor === null ? 'no vote' : `node ${votedFor}`}.`);
+    this.tell(
+      node,
+      'vote-changed',
+      'vote',
+      `Node ${id} changed its vote in term ${currentTerm} from node ${previous} to ${votedFor === null ? 'no vote' : `node ${votedFor}`}.`,
+    );
   }
 
   onLeaderNamed(node: NodeView): void {
     const { id, currentTerm, leader } = node;
     const known = this.context.ghosts.leaderOf(currentTerm);
     if (known === leader) return;
-    this.tell(node, 'wrong-leader-named', 'follow', `Node ${id} regards node ${leader ?? 'none'} as the leader of term ${
-      currentTerm}, but ${known === undefined ? 'no node' : `node ${known}`} became leader of that term.`);
+    this.tell(
+      node,
+      'wrong-leader-named',
+      'follow',
+      `Node ${id} regards node ${leader ?? 'none'} as the leader of term ${
+        currentTerm
+      }, but ${known === undefined ? 'no node' : `node ${known}`} became leader of that term.`,
+    );
   }
 
   private tell(node: NodeView, clause: string, kind: string, message: string): void {

@@ -18,7 +18,9 @@ export function someoneCanWin(ghosts: Ghosts): boolean {
   for (const node of nodes) {
     if (gone.has(node.id)) continue;
     const { voters, oldVoters } = node.configuration;
-    const able = [...voters, ...oldVoters ?? []].filter((voter) => !gone.has(voter) && !isAhead(ghosts.node(voter), node));
+    const able = [...voters, ...(oldVoters ?? [])].filter(
+      (voter) => !gone.has(voter) && !isAhead(ghosts.node(voter), node),
+    );
     if (isQuorum(node.configuration, able)) return true;
   }
   return false;

@@ -77,12 +77,20 @@ export class StateMachineSafety implements Checker {
     if (committed === undefined) {
       this.tell(node, 'snapshot-of-uncommitted', kind, `${start()}, but that index was never committed.`);
     } else if (committed.term !== term) {
-      this.tell(node, 'snapshot-of-another-log', kind,
+      this.tell(
+        node,
+        'snapshot-of-another-log',
+        kind,
         `${start()} whose last entry is of term ${term}, but the committed entry at that index is of term ${committed.term}.`,
-        committed.event);
+        committed.event,
+      );
     } else if (!isSamePlaced(snapshot.configuration, ghosts.configurationAt(index))) {
-      this.tell(node, 'snapshot-configuration-differs', kind,
-        `${start()}, but its configuration is not the newest one that was committed up to there.`);
+      this.tell(
+        node,
+        'snapshot-configuration-differs',
+        kind,
+        `${start()}, but its configuration is not the newest one that was committed up to there.`,
+      );
     } else if (ghosts.applied(index) === undefined) {
       this.early.set(index, { node, snapshot });
     } else {
@@ -93,14 +101,24 @@ export class StateMachineSafety implements Checker {
   private judgeState(node: NodeView, { index, stateHash }: SnapshotView, kind: string): void {
     const { ghosts } = this.context;
     if (ghosts.applied(index)?.stateHash === stateHash) return;
-    this.tell(node, 'snapshot-state-differs', kind,
+    this.tell(
+      node,
+      'snapshot-state-differs',
+      kind,
       `Node ${node.id} has a snapshot up to index ${index}, but its state differs from the one that the log leads to.`,
-      ghosts.applied(index)?.event);
+      ghosts.applied(index)?.event,
+    );
   }
 
   private tell(node: NodeView, clause: string, kind: string, message: string, against?: number): void {
     this.context.report({
-      checker: this, clause, kinds: [kind], message, source: SNAPSHOT_SOURCE, node: node.id, involves: known(against),
+      checker: this,
+      clause,
+      kinds: [kind],
+      message,
+      source: SNAPSHOT_SOURCE,
+      node: node.id,
+      involves: known(against),
     });
   }
 }

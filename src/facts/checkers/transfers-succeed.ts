@@ -91,7 +91,8 @@ export class TransfersSucceed implements Checker {
     const { id, currentTerm, configuration } = candidate;
     const transfer = [...this.underWay.values()].find((each) => each?.target === id && each.term === currentTerm - 1);
     const others = this.context.ghosts.nodes.filter((node) => node !== candidate && node.up);
-    if (transfer === undefined || transfer === null || others.some((node) => node.currentTerm >= currentTerm)) return null;
+    if (transfer === undefined || transfer === null || others.some((node) => node.currentTerm >= currentTerm))
+      return null;
     const willing = others.filter((node) => hasWholeLog(node, candidate)).map((node) => node.id);
     if (!isQuorum(configuration, [id, ...willing])) return null;
     return { begunUs: this.context.moment.nowUs, votes: [id], ...transfer };
@@ -101,23 +102,30 @@ export class TransfersSucceed implements Checker {
   private judge({ target, term, event, begunUs }: Election): void {
     const waitedUs = this.context.moment.nowUs - begunUs;
     if (waitedUs < this.electionUs) return;
-    const message = `The leader of term ${term} handed over to node ${target}, but after ${waitedUs / 1000} ms no `
-      + `majority had voted for it. It had the leader's whole log and no rival, and no fault occurred.`;
+    const message =
+      `The leader of term ${term} handed over to node ${target}, but after ${waitedUs / 1000} ms no ` +
+      `majority had voted for it. It had the leader's whole log and no rival, and no fault occurred.`;
     this.tell('target-not-elected', message, target, event);
   }
 
-  private blameLeader(
-    { id, currentTerm }: NodeView, clause: string, did: string, target: NodeId, event: number,
-  ): void {
-    const message = `Node ${id}, the leader of term ${currentTerm}, ${did} the transfer of its leadership to node `
-      + `${target}. But node ${target} was running and had the leader's whole log, and no fault occurred.`;
+  private blameLeader({ id, currentTerm }: NodeView, clause: string, did: string, target: NodeId, event: number): void {
+    const message =
+      `Node ${id}, the leader of term ${currentTerm}, ${did} the transfer of its leadership to node ` +
+      `${target}. But node ${target} was running and had the leader's whole log, and no fault occurred.`;
     this.tell(clause, message, id, event);
   }
 
   private tell(clause: string, message: string, node: NodeId, event: number): void {
     const source = 'dissertation §3.10';
     this.context.report({
-      checker: this, clause, kinds: ['transfer'], message, source, node, involves: known(event), awaitedSince: event,
+      checker: this,
+      clause,
+      kinds: ['transfer'],
+      message,
+      source,
+      node,
+      involves: known(event),
+      awaitedSince: event,
     });
   }
 }

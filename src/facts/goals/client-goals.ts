@@ -16,8 +16,12 @@ interface Arrival {
 export class ClientGoals implements GoalGroup {
   readonly name = 'the goals of clients';
   readonly reached = {
-    'client-redirected': 0, 'client-retried': 0, 'session-opened': 0, 'session-expired': 0,
-    'repetition-applied-without-effect': 0, 'retry-hit-the-session-cache': 0,
+    'client-redirected': 0,
+    'client-retried': 0,
+    'session-opened': 0,
+    'session-expired': 0,
+    'repetition-applied-without-effect': 0,
+    'retry-hit-the-session-cache': 0,
     'retry-hit-the-session-cache-after-a-snapshot': 0,
   };
   private readonly ghosts: Ghosts;

@@ -16,8 +16,12 @@ interface Crashed {
 export class CrashGoals implements GoalGroup {
   readonly name = 'the goals of crashes';
   readonly reached = {
-    'damaged-disk-refused': 0, 'node-restarted': 0, 'commit-index-restarted-low': 0,
-    'unsynced-records-lost-in-a-crash': 0, 'unsynced-records-survived-a-crash': 0, 'torn-record-recovered': 0,
+    'damaged-disk-refused': 0,
+    'node-restarted': 0,
+    'commit-index-restarted-low': 0,
+    'unsynced-records-lost-in-a-crash': 0,
+    'unsynced-records-survived-a-crash': 0,
+    'torn-record-recovered': 0,
     'vote-or-term-lost-in-a-crash': 0,
   };
   /** By node. */
@@ -40,6 +44,7 @@ export class CrashGoals implements GoalGroup {
     this.crashes[id] = undefined;
     if (commitIndex < before.commitIndex) this.reached['commit-index-restarted-low']++;
     if (before.torn) this.reached['torn-record-recovered']++;
-    if (currentTerm < before.term || (before.hasVoted && votedFor === null)) this.reached['vote-or-term-lost-in-a-crash']++;
+    if (currentTerm < before.term || (before.hasVoted && votedFor === null))
+      this.reached['vote-or-term-lost-in-a-crash']++;
   }
 }

@@ -11,11 +11,18 @@ import type { NodeView, RoleChange } from '../views.ts';
 export class ElectionGoals implements GoalGroup {
   readonly name = 'the goals of elections';
   readonly reached = {
-    'leader-elected': 0, 'two-leaders-at-once-in-different-terms': 0, 'leader-of-an-old-term-crowned-late': 0,
-    'split-vote': 0, 'candidate-followed-the-winner-of-its-term': 0, 'leader-stepped-down-without-a-quorum': 0,
-    'pre-vote-refused': 0, 'vote-request-ignored-while-a-leader-was-heard': 0,
-    'leader-elected-with-uncommitted-older-entries': 0, 'follower-log-longer-than-the-new-leaders': 0,
-    'vote-given-to-a-stranger': 0, 'leader-deposed-with-uncommitted-entries': 0,
+    'leader-elected': 0,
+    'two-leaders-at-once-in-different-terms': 0,
+    'leader-of-an-old-term-crowned-late': 0,
+    'split-vote': 0,
+    'candidate-followed-the-winner-of-its-term': 0,
+    'leader-stepped-down-without-a-quorum': 0,
+    'pre-vote-refused': 0,
+    'vote-request-ignored-while-a-leader-was-heard': 0,
+    'leader-elected-with-uncommitted-older-entries': 0,
+    'follower-log-longer-than-the-new-leaders': 0,
+    'vote-given-to-a-stranger': 0,
+    'leader-deposed-with-uncommitted-entries': 0,
   };
   private readonly ghosts: Ghosts;
   /** How many nodes stood for election in each term. */
@@ -35,13 +42,18 @@ export class ElectionGoals implements GoalGroup {
     }
     if (from !== 'leader') return;
     if (isSameTerm && !isRemoved(node)) this.reached['leader-stepped-down-without-a-quorum']++;
-    if (role === 'follower' && endsUncommitted(this.ghosts, node)) this.reached['leader-deposed-with-uncommitted-entries']++;
+    if (role === 'follower' && endsUncommitted(this.ghosts, node))
+      this.reached['leader-deposed-with-uncommitted-entries']++;
   }
 
   onLeader(leader: NodeView): void {
-    const { currentTerm, log: { lastIndex } } = leader;
+    const {
+      currentTerm,
+      log: { lastIndex },
+    } = leader;
     this.reached['leader-elected']++;
-    if (this.ghosts.leaders.some((other) => other.currentTerm !== currentTerm)) this.reached['two-leaders-at-once-in-different-terms']++;
+    if (this.ghosts.leaders.some((other) => other.currentTerm !== currentTerm))
+      this.reached['two-leaders-at-once-in-different-terms']++;
     if (currentTerm < this.ghosts.highestTermLed) this.reached['leader-of-an-old-term-crowned-late']++;
     if (endsUncommitted(this.ghosts, leader)) this.reached['leader-elected-with-uncommitted-older-entries']++;
     if (this.ghosts.nodes.some(({ up, log }) => up && log.lastIndex > lastIndex)) {
@@ -69,7 +81,8 @@ export class ElectionGoals implements GoalGroup {
   private isAfterSplitVote({ currentTerm }: NodeView, { from, fromTerm }: RoleChange): boolean {
     const { candidates, ghosts } = this;
     candidates[currentTerm] = (candidates[currentTerm] ?? 0) + 1;
-    if (from !== 'candidate' || ghosts.leaderOf(fromTerm) !== undefined || (candidates[fromTerm] ?? 0) < 2) return false;
+    if (from !== 'candidate' || ghosts.leaderOf(fromTerm) !== undefined || (candidates[fromTerm] ?? 0) < 2)
+      return false;
     candidates[fromTerm] = 0;
     return true;
   }

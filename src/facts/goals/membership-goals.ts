@@ -10,11 +10,21 @@ import type { Asked, ConfigurationView, NodeView, RoleChange } from '../views.ts
 export class MembershipGoals implements GoalGroup {
   readonly name = 'the goals of membership changes';
   readonly reached = {
-    'configuration-committed': 0, 'joint-configuration-committed': 0, 'learner-promoted': 0,
-    'configuration-rolled-back': 0, 'leader-removed-while-it-led': 0, 'joint-configuration-survived-a-leader-change': 0,
-    'node-added-caught-up-by-snapshot': 0, 'removed-node-stood-for-election': 0, 'learner-not-caught-up': 0,
-    'change-refused-while-another-was-under-way': 0, 'change-refused-before-a-commit-of-this-term': 0,
-    'transfer-succeeded': 0, 'transfer-timed-out': 0, 'transfer-while-writes-came': 0, 'node-retired': 0,
+    'configuration-committed': 0,
+    'joint-configuration-committed': 0,
+    'learner-promoted': 0,
+    'configuration-rolled-back': 0,
+    'leader-removed-while-it-led': 0,
+    'joint-configuration-survived-a-leader-change': 0,
+    'node-added-caught-up-by-snapshot': 0,
+    'removed-node-stood-for-election': 0,
+    'learner-not-caught-up': 0,
+    'change-refused-while-another-was-under-way': 0,
+    'change-refused-before-a-commit-of-this-term': 0,
+    'transfer-succeeded': 0,
+    'transfer-timed-out': 0,
+    'transfer-while-writes-came': 0,
+    'node-retired': 0,
   };
   private readonly ghosts: Ghosts;
   /** By node: the life in which it last got a configuration. */
@@ -39,7 +49,10 @@ export class MembershipGoals implements GoalGroup {
 
   /** A leader completes a joint configuration that a leader of an earlier term has started. */
   onConfigurationEntry(
-    { role, log, currentTerm }: NodeView, _entry: ConfigurationView, _prefixHash: number, previous: ConfigurationView,
+    { role, log, currentTerm }: NodeView,
+    _entry: ConfigurationView,
+    _prefixHash: number,
+    previous: ConfigurationView,
   ): void {
     if (role !== 'leader' || previous.oldVoters === null || previous.index < log.firstIndex - 1) return;
     if (log.termAt(previous.index) < currentTerm) this.reached['joint-configuration-survived-a-leader-change']++;
@@ -48,7 +61,8 @@ export class MembershipGoals implements GoalGroup {
   /** The node was not in the initial configuration, and its log was empty. */
   onSnapshotInstalled({ id, log }: NodeView): void {
     const [initial] = this.ghosts.configurations;
-    if (log.lastIndex === 0 && initial !== undefined && !isMember(initial, id)) this.reached['node-added-caught-up-by-snapshot']++;
+    if (log.lastIndex === 0 && initial !== undefined && !isMember(initial, id))
+      this.reached['node-added-caught-up-by-snapshot']++;
   }
 
   onRole(node: NodeView, { from, fromTerm }: RoleChange): void {

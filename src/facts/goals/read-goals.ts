@@ -7,9 +7,16 @@ import type { Asked, ByAsked, NodeView } from '../views.ts';
 export class ReadGoals implements GoalGroup {
   readonly name = 'the goals of reads';
   readonly reached = {
-    'read-by-read-index': 0, 'read-by-lease': 0, 'follower-read-served': 0, 'stale-read-served-by-a-follower': 0,
-    'lease-expired-under-a-partition': 0, 'read-waited-for-the-no-op': 0, 'read-failed-with-its-leader': 0,
-    'follower-read-without-a-read-index': 0, 'stale-read-behind-refused': 0, 'stale-read-went-back': 0,
+    'read-by-read-index': 0,
+    'read-by-lease': 0,
+    'follower-read-served': 0,
+    'stale-read-served-by-a-follower': 0,
+    'lease-expired-under-a-partition': 0,
+    'read-waited-for-the-no-op': 0,
+    'read-failed-with-its-leader': 0,
+    'follower-read-without-a-read-index': 0,
+    'stale-read-behind-refused': 0,
+    'stale-read-went-back': 0,
   };
   /** The last request that reached a node, if the node answered it in the same step. */
   private answeredAtOnce: Asked | null = null;

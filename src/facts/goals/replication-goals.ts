@@ -13,9 +13,14 @@ const LONG_WAY = 8;
 export class ReplicationGoals implements GoalGroup {
   readonly name = 'the goals of replication';
   readonly reached = {
-    'suffix-truncated': 0, 'durable-entry-overwritten': 0, 'uncommitted-majority-entry-overwritten': 0,
-    'older-term-entry-committed-indirectly': 0, 'committed-before-the-leaders-own-disk-had-it': 0,
-    'lagging-follower-caught-up': 0, 'next-index-below-what-a-follower-has': 0, 'message-duplicated': 0,
+    'suffix-truncated': 0,
+    'durable-entry-overwritten': 0,
+    'uncommitted-majority-entry-overwritten': 0,
+    'older-term-entry-committed-indirectly': 0,
+    'committed-before-the-leaders-own-disk-had-it': 0,
+    'lagging-follower-caught-up': 0,
+    'next-index-below-what-a-follower-has': 0,
+    'message-duplicated': 0,
   };
   private readonly ghosts: Ghosts;
   /** By follower: the leader that it lags behind, and that leader's term. */
@@ -37,10 +42,15 @@ export class ReplicationGoals implements GoalGroup {
   }
 
   onProgress(
-    { id, log, currentTerm }: NodeView, follower: NodeId, _previous: number, matchIndex: number, nextIndex: number,
+    { id, log, currentTerm }: NodeView,
+    follower: NodeId,
+    _previous: number,
+    matchIndex: number,
+    nextIndex: number,
   ): void {
     // A new leader does not know the follower's log yet, so its `nextIndex` may be lower than necessary.
-    if (matchIndex === 0 && this.hasEntry(follower, log, nextIndex)) this.reached['next-index-below-what-a-follower-has']++;
+    if (matchIndex === 0 && this.hasEntry(follower, log, nextIndex))
+      this.reached['next-index-below-what-a-follower-has']++;
     const lag = this.lagging[follower];
     const isLagging = lag !== undefined && lag.leader === id && lag.term === currentTerm;
     if (log.lastIndex - matchIndex >= LONG_WAY) {
@@ -57,11 +67,16 @@ export class ReplicationGoals implements GoalGroup {
 
   /** Whether the follower has ever had the leader's log up to `index` on disk. */
   private hasEntry(follower: NodeId, log: LogView, index: number): boolean {
-    return index >= log.firstIndex && index <= log.lastIndex && this.ghosts.isHolder(follower, index, log.prefixHashAt(index));
+    return (
+      index >= log.firstIndex &&
+      index <= log.lastIndex &&
+      this.ghosts.isHolder(follower, index, log.prefixHashAt(index))
+    );
   }
 
   private leaderCommits({ id, commitIndex, log, currentTerm }: NodeView, previous: number): void {
     if (log.termAt(previous + 1) < currentTerm) this.reached['older-term-entry-committed-indirectly']++;
-    if (!this.ghosts.isHolder(id, commitIndex, log.prefixHashAt(commitIndex))) this.reached['committed-before-the-leaders-own-disk-had-it']++;
+    if (!this.ghosts.isHolder(id, commitIndex, log.prefixHashAt(commitIndex)))
+      this.reached['committed-before-the-leaders-own-disk-had-it']++;
   }
 }

@@ -9,15 +9,22 @@ import type { NodeView, SnapshotView } from '../views.ts';
 export class SnapshotGoals implements GoalGroup {
   readonly name = 'the goals of snapshots';
   readonly reached = {
-    'snapshot-taken': 0, 'snapshot-installed': 0, 'snapshot-met-a-conflicting-suffix': 0, 'snapshot-kept-a-suffix': 0,
-    'crash-between-snapshot-and-trim': 0, 'restarted-from-a-snapshot': 0, 'snapshot-chunk-repeated-or-late': 0,
-    'snapshot-transfer-resumed': 0, 'snapshot-transfer-restarted': 0,
+    'snapshot-taken': 0,
+    'snapshot-installed': 0,
+    'snapshot-met-a-conflicting-suffix': 0,
+    'snapshot-kept-a-suffix': 0,
+    'crash-between-snapshot-and-trim': 0,
+    'restarted-from-a-snapshot': 0,
+    'snapshot-chunk-repeated-or-late': 0,
+    'snapshot-transfer-resumed': 0,
+    'snapshot-transfer-restarted': 0,
   };
   private readonly ghosts: Ghosts;
   /** By node: its snapshot, if it crashed before it had removed the entries that the snapshot replaces. */
   private readonly untrimmed: (number | undefined)[] = [];
   /** By node: the last chunk that was sent to it. */
-  private readonly sent: ({ readonly leader: NodeId; readonly index: number; readonly offset: number } | undefined)[] = [];
+  private readonly sent: ({ readonly leader: NodeId; readonly index: number; readonly offset: number } | undefined)[] =
+    [];
   /** By node: whether it has received a part of a snapshot. */
   private readonly unfinished: (boolean | undefined)[] = [];
 
@@ -67,7 +74,8 @@ export class SnapshotGoals implements GoalGroup {
   /** A leader repeats a later chunk because the answer was lost. The transfer continues instead of starting over. */
   onChunkSent({ id }: NodeView, to: NodeId, index: number, offset: number): void {
     const last = this.sent[to];
-    if (offset > 0 && last?.leader === id && last.index === index && last.offset === offset) this.reached['snapshot-transfer-resumed']++;
+    if (offset > 0 && last?.leader === id && last.index === index && last.offset === offset)
+      this.reached['snapshot-transfer-resumed']++;
     this.sent[to] = { leader: id, index, offset };
   }
 }

@@ -55,7 +55,8 @@ export class FollowersMirror {
   }
 
   compareAll(): void {
-    for (const { id } of this.progress) this.compare(present(this.followed[id], 'each follower of the progress is known'));
+    for (const { id } of this.progress)
+      this.compare(present(this.followed[id], 'each follower of the progress is known'));
   }
 
   /**
@@ -82,7 +83,7 @@ export class FollowersMirror {
 
   private majorityHeardUs(voters: readonly NodeId[], nowUs: Micros): Micros {
     const latestFirst = voters
-      .map((id) => (id === this.node.id ? nowUs : this.followed[id]?.heardUs ?? -Infinity))
+      .map((id) => (id === this.node.id ? nowUs : (this.followed[id]?.heardUs ?? -Infinity)))
       .sort((one, other) => other - one);
     return latestFirst[Math.floor(voters.length / 2)] ?? nowUs;
   }

@@ -194,8 +194,10 @@ export class JournalMirror implements JournalView {
       case 'checkpoint':
         this.checkpoint(record, written, position);
         return;
-      case 'value': return;
-      default: unreachable(record);
+      case 'value':
+        return;
+      default:
+        unreachable(record);
     }
   }
 
@@ -212,7 +214,8 @@ export class JournalMirror implements JournalView {
     if (index <= log.lastIndex) this.truncateFrom(index, position);
     log.append(entry);
     this.positions.push(position);
-    if (!this.isReadingBack) this.addPending({ type: 'entry', position, index, term: entry.term, prefixHash: log.lastHash, next: null });
+    if (!this.isReadingBack)
+      this.addPending({ type: 'entry', position, index, term: entry.term, prefixHash: log.lastHash, next: null });
   }
 
   private truncateFrom(index: number, position: number): void {
@@ -243,8 +246,9 @@ export class JournalMirror implements JournalView {
 
   /** Replaces all earlier records. Entries that the journal had before keep their earlier positions. */
   private checkpoint(record: CheckpointView, written: unknown, position: number): void {
-    this.checkpoints = this.checkpoints.filter((each, i, all) =>
-      (all[i + 1]?.position ?? Infinity) > this.durableLength);
+    this.checkpoints = this.checkpoints.filter(
+      (each, i, all) => (all[i + 1]?.position ?? Infinity) > this.durableLength,
+    );
     this.checkpoints.push({ record: written, position });
     this.hardState(record, position);
     this.snapshot(record.snapshot, position);

@@ -66,7 +66,11 @@ export class LogMirror {
     if (isMoved) this.moveBase(log, snapshot, 'onTruncate');
     const isTruncated = lowestChange <= this.log.lastIndex && this.truncate(log, lowestChange, 'onTruncate');
     if (lowestChange > lastIndex) return isMoved || isTruncated;
-    assert(lowestChange <= this.log.lastIndex + 1, '`lowestChange` of a log must not skip entries that the step appended', lowestChange);
+    assert(
+      lowestChange <= this.log.lastIndex + 1,
+      '`lowestChange` of a log must not skip entries that the step appended',
+      lowestChange,
+    );
     return this.extend(log) || isMoved || isTruncated;
   }
 
@@ -140,7 +144,12 @@ export class LogMirror {
   }
 
   private appendConfiguration(configuration: ConfigurationView, term: number): void {
-    const { facts, node, configuration: previous, log: { lastHash } } = this;
+    const {
+      facts,
+      node,
+      configuration: previous,
+      log: { lastHash },
+    } = this;
     this.configurations.push(configuration);
     this.takeNewest();
     facts.onAppend(node, configuration.index, term, lastHash);

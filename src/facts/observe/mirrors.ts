@@ -28,8 +28,11 @@ export class Mirrors {
     const { contract, facts } = this;
     if (this.mirrors.length === 0) {
       const members = contract.members(state);
-      assert(Array.isArray(members.voters) && Array.isArray(members.learners),
-        '`members` of the contract must return { voters, oldVoters, learners }', members);
+      assert(
+        Array.isArray(members.voters) && Array.isArray(members.learners),
+        '`members` of the contract must return { voters, oldVoters, learners }',
+        members,
+      );
       this.initial = placed(members, 0);
       facts.onCluster(this.initial);
     }
@@ -46,8 +49,12 @@ export class Mirrors {
     const view = this.views[id];
     const fresh = this.contract.view(state);
     if (view === undefined || fresh === view) return;
-    const isCurrent = fresh.log.lastIndex === view.log.lastIndex && SCALARS.every((member) => fresh[member] === view[member]);
-    assert(isCurrent, '`view` of the contract must return an object that always shows the current state, such as one with getters');
+    const isCurrent =
+      fresh.log.lastIndex === view.log.lastIndex && SCALARS.every((member) => fresh[member] === view[member]);
+    assert(
+      isCurrent,
+      '`view` of the contract must return an object that always shows the current state, such as one with getters',
+    );
   }
 
   /** Whether this node has started. */
@@ -66,7 +73,7 @@ export class Mirrors {
   private add(id: NodeId): NodeMirror {
     const { contract, facts, prefixHashOf, initial } = this;
     const journal = new JournalMirror(id, contract, facts, prefixHashOf);
-    return this.mirrors[id] = new NodeMirror(id, initial, journal, facts, prefixHashOf, contract);
+    return (this.mirrors[id] = new NodeMirror(id, initial, journal, facts, prefixHashOf, contract));
   }
 }
 
@@ -74,8 +81,14 @@ export class Mirrors {
 function checkParts(view: NodeState, { omits = [] }: NodeContract): void {
   for (const [part, member] of PARTS) {
     const isOmitted = omits.includes(part);
-    assert(member in view || isOmitted, `the view of a node has no \`${member}\`; add it, or add '${part}' to \`omits\` of the contract`);
-    assert(!(member in view) || !isOmitted, `the view of a node has \`${member}\`, but \`omits\` of the contract lists '${part}'`);
+    assert(
+      member in view || isOmitted,
+      `the view of a node has no \`${member}\`; add it, or add '${part}' to \`omits\` of the contract`,
+    );
+    assert(
+      !(member in view) || !isOmitted,
+      `the view of a node has \`${member}\`, but \`omits\` of the contract lists '${part}'`,
+    );
   }
 }
 
@@ -83,5 +96,8 @@ const SCALARS = ['currentTerm', 'votedFor', 'role', 'leader', 'commitIndex', 'la
 
 /** The optional parts of a node's view, and a member that shows whether each is there. */
 const PARTS: readonly (readonly [StatePart, keyof NodeState])[] = [
-  ['votes', 'votesGranted'], ['configuration', 'adopted'], ['snapshots', 'snapshot'], ['progress', 'progress'],
+  ['votes', 'votesGranted'],
+  ['configuration', 'adopted'],
+  ['snapshots', 'snapshot'],
+  ['progress', 'progress'],
 ];

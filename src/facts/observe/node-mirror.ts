@@ -5,7 +5,14 @@
 import { assert, AssertionError, at } from '../../base/assert.ts';
 import type { Micros, NodeEvent, NodeId } from '../../protocol.ts';
 import type {
-  EntryId, FollowerProgress, LogEntry, Meaning, NodeContract, NodeState, ReadIndex, SnapshotState,
+  EntryId,
+  FollowerProgress,
+  LogEntry,
+  Meaning,
+  NodeContract,
+  NodeState,
+  ReadIndex,
+  SnapshotState,
 } from '../contract.ts';
 import type { Facts } from '../facts.ts';
 import type { ConfigurationView, NodeView, Role, SnapshotView } from '../views.ts';
@@ -56,8 +63,15 @@ export class NodeMirror implements NodeView {
   private readonly mayResume: boolean;
 
   constructor(
-    id: NodeId, initial: ConfigurationView, journal: JournalMirror, facts: Facts, prefixHashOf: PrefixHashOf,
-    { logsConfigurations = true, resumesLeadership = false }: Pick<NodeContract, 'logsConfigurations' | 'resumesLeadership'>,
+    id: NodeId,
+    initial: ConfigurationView,
+    journal: JournalMirror,
+    facts: Facts,
+    prefixHashOf: PrefixHashOf,
+    {
+      logsConfigurations = true,
+      resumesLeadership = false,
+    }: Pick<NodeContract, 'logsConfigurations' | 'resumesLeadership'>,
   ) {
     this.mayResume = resumesLeadership;
     this.id = id;
@@ -121,12 +135,18 @@ export class NodeMirror implements NodeView {
     const { log } = state;
     // A usual step changes at most the end of the log, the commit and applied indexes, and the progress of followers.
     // V8 compares two numbers faster than values that may be null, so -1 stands for no node.
-    const isUnusual = state.currentTerm !== currentTerm || state.role !== role
-      || (state.leader ?? -1) !== (this.leader ?? -1) || (state.votedFor ?? -1) !== (this.votedFor ?? -1)
-      || (state.snapshot ?? null) !== this.taken || state.adopted !== this.adopted || log.baseIndex + 1 !== this.log.firstIndex
-      || (state.votesGranted?.length ?? 0) !== this.votes || (state.preVotesGranted?.length ?? 0) !== this.preVotes
-      || (state.reception ?? state.transfer ?? this.reception ?? this.target) !== null
-      || this.isWaiting !== (state.isWaiting ?? false);
+    const isUnusual =
+      state.currentTerm !== currentTerm ||
+      state.role !== role ||
+      (state.leader ?? -1) !== (this.leader ?? -1) ||
+      (state.votedFor ?? -1) !== (this.votedFor ?? -1) ||
+      (state.snapshot ?? null) !== this.taken ||
+      state.adopted !== this.adopted ||
+      log.baseIndex + 1 !== this.log.firstIndex ||
+      (state.votesGranted?.length ?? 0) !== this.votes ||
+      (state.preVotesGranted?.length ?? 0) !== this.preVotes ||
+      (state.reception ?? state.transfer ?? this.reception ?? this.target) !== null ||
+      this.isWaiting !== (state.isWaiting ?? false);
     let isChanged = isUnusual && this.followUnusual(state, event, heard);
     this.commitIndex = state.commitIndex;
     this.lastApplied = state.lastApplied;
@@ -137,7 +157,8 @@ export class NodeMirror implements NodeView {
         this.tellConfiguration(configuration, state);
       }
     }
-    if (this.commitIndex > commitIndex) facts.onCommit(this, commitIndex, role === 'leader' && this.currentTerm === currentTerm);
+    if (this.commitIndex > commitIndex)
+      facts.onCommit(this, commitIndex, role === 'leader' && this.currentTerm === currentTerm);
     if (isUnusual && this.snapshot !== snapshot && this.snapshot !== null && heard?.type !== 'chunk') {
       facts.onSnapshotTaken(this, this.snapshot);
     }
@@ -157,7 +178,8 @@ export class NodeMirror implements NodeView {
     if (this.isWaiting && !isWaiting) facts.onDiskAwaited(this);
     this.isWaiting = isWaiting;
     this.takeScalars(state);
-    const isChanged = this.currentTerm !== currentTerm || this.votedFor !== votedFor || this.role !== role || this.leader !== leader;
+    const isChanged =
+      this.currentTerm !== currentTerm || this.votedFor !== votedFor || this.role !== role || this.leader !== leader;
     if (isChanged) this.tellRole(state, nowUs, { currentTerm, votedFor, role, leader });
     this.tellVotes(state);
     if (isSameSnapshot(snapshot, this.taken)) return isChanged;
@@ -208,7 +230,8 @@ export class NodeMirror implements NodeView {
   }
 
   private tellRole(
-    { votesGranted = NO_VOTES, progress = NO_FOLLOWERS }: NodeState, nowUs: Micros,
+    { votesGranted = NO_VOTES, progress = NO_FOLLOWERS }: NodeState,
+    nowUs: Micros,
     previous: Pick<NodeView, 'currentTerm' | 'votedFor' | 'role' | 'leader'>,
   ): void {
     const { facts, followers, currentTerm, votedFor, role, leader } = this;
@@ -217,7 +240,8 @@ export class NodeMirror implements NodeView {
       this.votes = 0;
       facts.onTerm(this, previous.currentTerm);
     }
-    if (votedFor !== previous.votedFor || (isNewTerm && votedFor !== null)) facts.onVote(this, previous.votedFor, previous.currentTerm);
+    if (votedFor !== previous.votedFor || (isNewTerm && votedFor !== null))
+      facts.onVote(this, previous.votedFor, previous.currentTerm);
     if (role !== previous.role || (isNewTerm && role !== 'follower')) {
       assert(ROLES.includes(role), 'the role of a node must be follower, candidate or leader', role);
       const ledBefore = previous.role === 'leader';
@@ -268,11 +292,18 @@ export class NodeMirror implements NodeView {
 
 /** A view may return a copy each time. */
 function isSameSnapshot(one: SnapshotState | null, other: SnapshotState | null): boolean {
-  return one === other
-    || (one !== null && one.index === other?.index && one.term === other.term && one.stateHash === other.stateHash);
+  return (
+    one === other ||
+    (one !== null && one.index === other?.index && one.term === other.term && one.stateHash === other.stateHash)
+  );
 }
 
 function isSameAdopted(one: NodeState['adopted'], other: NodeState['adopted']): boolean {
-  return one === other || (one !== undefined && other !== undefined && one.index === other.index
-    && isSameConfiguration(one.configuration, other.configuration));
+  return (
+    one === other ||
+    (one !== undefined &&
+      other !== undefined &&
+      one.index === other.index &&
+      isSameConfiguration(one.configuration, other.configuration))
+  );
 }

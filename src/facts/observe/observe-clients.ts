@@ -7,7 +7,9 @@ import type { Facts } from '../facts.ts';
 import { Requests } from './requests.ts';
 
 export function observeClients(
-  contract: NodeContract, facts: Facts, requests = new Requests(contract),
+  contract: NodeContract,
+  facts: Facts,
+  requests = new Requests(contract),
 ): Required<Pick<Observer, 'invoked' | 'attempted' | 'doubted' | 'returned'>> {
   const clients = new ClientObserver(contract, facts, requests);
   return {

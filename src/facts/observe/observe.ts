@@ -31,8 +31,23 @@ export function observe(contract: NodeContract, { facts, prefixHashOf, ...answer
   // The result is a plain object, because users may copy it. The frequent calls go on to classes, which V8 optimises better.
   // If the parts were spread into the result, its layout in memory would be different in each run, and each call would take longer.
   return {
-    phase, fault, linkChanged, paused, undelivered, duplicated, booted, refused, crashed, retired,
-    invoked, attempted, doubted, returned, settled, mayProbe, members,
+    phase,
+    fault,
+    linkChanged,
+    paused,
+    undelivered,
+    duplicated,
+    booted,
+    refused,
+    crashed,
+    retired,
+    invoked,
+    attempted,
+    doubted,
+    returned,
+    settled,
+    mayProbe,
+    members,
     stepped: (id, event, requested, state) => steps.stepped(id, event, requested, state),
     persisted: (id, delta, then, length) => effects.persisted(id, delta, then, length),
     durable: (id, length) => effects.durable(id, length),
@@ -50,15 +65,13 @@ type Part<Name extends keyof Observer> = Required<Pick<Observer, Name>>;
 
 const yes = (): boolean => true;
 
-function observeWorld(
-  facts: Facts,
-): Part<'phase' | 'fault' | 'linkChanged' | 'paused' | 'undelivered' | 'duplicated'> {
+function observeWorld(facts: Facts): Part<'phase' | 'fault' | 'linkChanged' | 'paused' | 'undelivered' | 'duplicated'> {
   return {
     phase(name) {
       if (name === 'heal') facts.onHeal();
     },
     fault(action) {
-      if (isTrouble(action)) facts.onTrouble('forUs' in action ? action.forUs ?? 0 : 0);
+      if (isTrouble(action)) facts.onTrouble('forUs' in action ? (action.forUs ?? 0) : 0);
     },
     linkChanged(from, to, open) {
       facts.onLink(from, to, open);

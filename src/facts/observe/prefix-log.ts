@@ -30,7 +30,9 @@ export class PrefixLog implements LogView {
 
   termAt(index: number): number {
     const { newest } = this;
-    return index >= this.firstIndex && index >= newest.fromIndex && index <= this.lastIndex ? newest.term : this.spanAt(index).term;
+    return index >= this.firstIndex && index >= newest.fromIndex && index <= this.lastIndex
+      ? newest.term
+      : this.spanAt(index).term;
   }
 
   prefixHashAt(index: number): number {
@@ -44,7 +46,7 @@ export class PrefixLog implements LogView {
 
   append(entry: LogEntry): void {
     const { term } = entry;
-    this.hashes.push(this.lastHash = hashWords(this.lastHash, hashOf(entry)));
+    this.hashes.push((this.lastHash = hashWords(this.lastHash, hashOf(entry))));
     this.lastIndex++;
     if (term !== this.newest.term) this.newest = { term, fromIndex: this.lastIndex, earlier: this.newest };
   }

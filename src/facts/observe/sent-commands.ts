@@ -31,7 +31,7 @@ export class SentCommands {
   /** Undefined if this object was never sent. */
   byObject(command: unknown): Asked | null | undefined {
     const { commands } = this;
-    if (commands.length > SEARCHED) return this.lookUp(this.objects ??= indexBy((each) => each), command);
+    if (commands.length > SEARCHED) return this.lookUp((this.objects ??= indexBy((each) => each)), command);
     const place = commands.indexOf(command);
     if (place < 0) return undefined;
     return commands.includes(command, place + 1) ? null : this.askers[place];
@@ -39,7 +39,7 @@ export class SentCommands {
 
   /** Undefined if no equal command was ever sent. */
   byValue(command: unknown): Asked | null | undefined {
-    return this.lookUp(this.values ??= indexBy(canonicalJson), command);
+    return this.lookUp((this.values ??= indexBy(canonicalJson)), command);
   }
 
   private lookUp(index: Index, command: unknown): Asked | null | undefined {

@@ -50,13 +50,33 @@ export function isCollection(data: Data | undefined): boolean {
 /**
  * The most frequent words of a history. Using the same string object for equal words makes comparisons fast.
  */
-const USUAL_WORDS: ReadonlyMap<string, string> = new Map([
-  'process', 'type', 'f', 'value', 'key', 'time', 'index', 'error', 'invoke', 'ok', 'fail', 'info', 'read', 'write', 'cas', 'txn', 'append', 'r', 'w',
-].map((word) => [word, word]));
+const USUAL_WORDS: ReadonlyMap<string, string> = new Map(
+  [
+    'process',
+    'type',
+    'f',
+    'value',
+    'key',
+    'time',
+    'index',
+    'error',
+    'invoke',
+    'ok',
+    'fail',
+    'info',
+    'read',
+    'write',
+    'cas',
+    'txn',
+    'append',
+    'r',
+    'w',
+  ].map((word) => [word, word]),
+);
 
 export function nameOf(text: string): Name {
   const word = text.startsWith(':') ? text.slice(1) : text;
-  return { type: 'name', text, word: /^(?![+-]?\d)[^\\#]/.test(word) ? USUAL_WORDS.get(word) ?? word : null };
+  return { type: 'name', text, word: /^(?![+-]?\d)[^\\#]/.test(word) ? (USUAL_WORDS.get(word) ?? word) : null };
 }
 
 /** Returns the word of a keyword, a symbol or a text, without the colon. Returns null for any other value. */
@@ -71,9 +91,15 @@ export function dataText(data: Data): string {
   if (typeof data !== 'object') return JSON.stringify(data);
   if (isList(data)) return `[${data.map(dataText).join(' ')}]`;
   switch (data.type) {
-    case 'name': return data.text;
-    case 'set': return `#{${data.items.map(dataText).sort().join(' ')}}`;
-    case 'map': return `{${entriesOf(data).map(([key, value]) => `${dataText(key)} ${dataText(value)}`).sort().join(', ')}}`;
+    case 'name':
+      return data.text;
+    case 'set':
+      return `#{${data.items.map(dataText).sort().join(' ')}}`;
+    case 'map':
+      return `{${entriesOf(data)
+        .map(([key, value]) => `${dataText(key)} ${dataText(value)}`)
+        .sort()
+        .join(', ')}}`;
   }
 }
 
@@ -122,8 +148,11 @@ export function plainOf(data: Data): unknown {
   if (data === null || typeof data !== 'object') return data;
   if (isList(data)) return data.map(plainOf);
   switch (data.type) {
-    case 'name': return data.text.replace(/^:/, '');
-    case 'set': return data.items.map(plainOf);
-    case 'map': return Object.fromEntries(entriesOf(data).map(([key, value]) => [String(plainOf(key)), plainOf(value)]));
+    case 'name':
+      return data.text.replace(/^:/, '');
+    case 'set':
+      return data.items.map(plainOf);
+    case 'map':
+      return Object.fromEntries(entriesOf(data).map(([key, value]) => [String(plainOf(key)), plainOf(value)]));
   }
 }

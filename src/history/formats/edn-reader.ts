@@ -16,15 +16,34 @@ export interface EdnProblem {
 /** More than any recorded value needs, and far less than the stack allows. */
 const DEEPEST = 500;
 const ESCAPES: ReadonlyMap<string, string> = new Map([
-  ['t', '\t'], ['r', '\r'], ['n', '\n'], ['b', '\b'], ['f', '\f'], ['\\', '\\'], ['"', '"'],
+  ['t', '\t'],
+  ['r', '\r'],
+  ['n', '\n'],
+  ['b', '\b'],
+  ['f', '\f'],
+  ['\\', '\\'],
+  ['"', '"'],
 ]);
 const INTEGER = /^[+-]?(?:0|[1-9]\d*)N?$/;
 const FRACTION = /^[+-]?(?:0|[1-9]\d*)(?:\.\d*)?(?:[eE][+-]?\d+)?M?$/;
 /** A ratio, or an integer that is not decimal. */
 const ODD_NUMBER = /^[+-]?(?:\d+\/\d+|0[xX][\da-fA-F]+|0[0-7]+|\d+[rR][\da-zA-Z]+)N?$/;
 
-const [TAB, SPACE, QUOTE, HASH, OPEN_LIST, CLOSE_LIST, COMMA, SEMICOLON, OPEN_VECTOR, BACKSLASH, CLOSE_VECTOR, OPEN_MAP, CLOSE_MAP] =
-  [9, 32, 34, 35, 40, 41, 44, 59, 91, 92, 93, 123, 125] as const;
+const [
+  TAB,
+  SPACE,
+  QUOTE,
+  HASH,
+  OPEN_LIST,
+  CLOSE_LIST,
+  COMMA,
+  SEMICOLON,
+  OPEN_VECTOR,
+  BACKSLASH,
+  CLOSE_VECTOR,
+  OPEN_MAP,
+  CLOSE_MAP,
+] = [9, 32, 34, 35, 40, 41, 44, 59, 91, 92, 93, 123, 125] as const;
 
 /**
  * Equal names are a single object. Most maps of a history have the same keys in the same order, so each name
@@ -109,15 +128,26 @@ export class EdnReader {
   read(): Data {
     const code = this.peek();
     switch (code) {
-      case 0: return this.refuseEnd();
-      case QUOTE: return this.string();
-      case OPEN_VECTOR: return this.items(CLOSE_VECTOR);
-      case OPEN_LIST: return this.items(CLOSE_LIST);
-      case OPEN_MAP: return this.map();
-      case HASH: return this.dispatched();
-      case BACKSLASH: return this.character();
-      case CLOSE_LIST: case CLOSE_VECTOR: case CLOSE_MAP: return this.refuse('this is not valid EDN', this.rest());
-      default: return this.atom();
+      case 0:
+        return this.refuseEnd();
+      case QUOTE:
+        return this.string();
+      case OPEN_VECTOR:
+        return this.items(CLOSE_VECTOR);
+      case OPEN_LIST:
+        return this.items(CLOSE_LIST);
+      case OPEN_MAP:
+        return this.map();
+      case HASH:
+        return this.dispatched();
+      case BACKSLASH:
+        return this.character();
+      case CLOSE_LIST:
+      case CLOSE_VECTOR:
+      case CLOSE_MAP:
+        return this.refuse('this is not valid EDN', this.rest());
+      default:
+        return this.atom();
     }
   }
 
@@ -180,7 +210,8 @@ export class EdnReader {
   private map(): DataMap {
     const start = this.at;
     const entries = this.items(CLOSE_MAP);
-    if (entries.length % 2 === 1) this.refuse('a map must have a value for each key', this.text.slice(start, this.at), start);
+    if (entries.length % 2 === 1)
+      this.refuse('a map must have a value for each key', this.text.slice(start, this.at), start);
     return { type: 'map', entries };
   }
 
@@ -275,7 +306,9 @@ export class EdnReader {
     }
     const value = FRACTION.test(token) ? Number(token.replace('M', '')) : Number.NaN;
     if (Number.isFinite(value)) return value + 0;
-    return FRACTION.test(token) || ODD_NUMBER.test(token) ? this.name(token) : this.refuse('this is not a valid number', token, start);
+    return FRACTION.test(token) || ODD_NUMBER.test(token)
+      ? this.name(token)
+      : this.refuse('this is not a valid number', token, start);
   }
 
   /** Reads up to the next delimiter. */
@@ -322,12 +355,16 @@ export class EdnReader {
   }
 
   private unescaped(content: string, start: number): string {
-    return content.replaceAll(/\\(?:u([0-9a-fA-F]{4})|([^]))/g, (escape, hex: string | undefined, letter: string | undefined) => {
-      if (hex !== undefined) return String.fromCharCode(parseInt(hex, 16));
-      const meant = ESCAPES.get(letter ?? '');
-      if (meant === undefined) this.refuse('a string may only contain the escapes \\t \\r \\n \\b \\f \\\\ \\" and \\uXXXX', escape, start);
-      return meant ?? '';
-    });
+    return content.replaceAll(
+      /\\(?:u([0-9a-fA-F]{4})|([^]))/g,
+      (escape, hex: string | undefined, letter: string | undefined) => {
+        if (hex !== undefined) return String.fromCharCode(parseInt(hex, 16));
+        const meant = ESCAPES.get(letter ?? '');
+        if (meant === undefined)
+          this.refuse('a string may only contain the escapes \\t \\r \\n \\b \\f \\\\ \\" and \\uXXXX', escape, start);
+        return meant ?? '';
+      },
+    );
   }
 }
 
@@ -336,7 +373,9 @@ function isDigit(code: number): boolean {
 }
 
 function isBlank(code: number): boolean {
-  return code === SPACE || code === COMMA || (code >= TAB && code <= 13) || code === 0x85 || code === 0xa0 || code === 0xfeff;
+  return (
+    code === SPACE || code === COMMA || (code >= TAB && code <= 13) || code === 0x85 || code === 0xa0 || code === 0xfeff
+  );
 }
 
 /** 1 for the code of each character that ends a word. */

@@ -44,13 +44,15 @@ export function* ednLinesEntries(text: string): Generator<Entry> {
     const entry = entryAt(reader, members, line);
     const behind = reader.at;
     const { problem } = reader;
-    if (problem === null && reader.peek() !== 0) yield problemEntry(line, 'each line must have a single map', text.slice(behind, end).trim());
+    if (problem === null && reader.peek() !== 0)
+      yield problemEntry(line, 'each line must have a single map', text.slice(behind, end).trim());
     else yield problem === null ? entry : problemEntry(line, problem.message, problem.found);
   }
 }
 
 function entryAt(reader: EdnReader, members: Members, line: number): Entry {
-  if (!reader.enterMap()) return problemEntry(line, `an operation must be a map such as ${EXAMPLE}`, dataText(reader.read()));
+  if (!reader.enterMap())
+    return problemEntry(line, `an operation must be a map such as ${EXAMPLE}`, dataText(reader.read()));
   members.clear();
   while (!reader.leaveMap()) {
     const key = reader.read();
@@ -61,16 +63,31 @@ function entryAt(reader: EdnReader, members: Members, line: number): Entry {
   }
   const { process, type, f, value, key, time, isFinal, repeated } = members;
   if (repeated !== null) return problemEntry(line, `an operation must have only one ${repeated}`, members.text());
-  if (type === undefined && process === undefined) return problemEntry(line, `an operation must be a map such as ${EXAMPLE}`, members.text());
+  if (type === undefined && process === undefined)
+    return problemEntry(line, `an operation must be a map such as ${EXAMPLE}`, members.text());
   if (typeof process === 'object' && wordOf(process) !== null) return OTHER;
   if (process !== undefined && !isProcess(process)) {
-    return problemEntry(line, 'the :process must be a whole number up to 2^53 (or, for a process that is not a client, a keyword or symbol)', dataText(process));
+    return problemEntry(
+      line,
+      'the :process must be a whole number up to 2^53 (or, for a process that is not a client, a keyword or symbol)',
+      dataText(process),
+    );
   }
   const word = wordOf(type);
-  if (word === null || !isType(word)) return problemEntry(line, 'the :type must be :invoke, :ok, :fail or :info', dataText(type ?? null));
+  if (word === null || !isType(word))
+    return problemEntry(line, 'the :type must be :invoke, :ok, :fail or :info', dataText(type ?? null));
   const name = f === undefined && isList(value) ? 'txn' : wordOf(f);
   if (name === null) return problemEntry(line, 'an operation must have an :f, such as :read', dataText(f ?? null));
-  return { line, time: typeof time === 'number' ? time : null, process: process ?? null, type: word, name, key: key ?? undefined, value, isFinal };
+  return {
+    line,
+    time: typeof time === 'number' ? time : null,
+    process: process ?? null,
+    type: word,
+    name,
+    key: key ?? undefined,
+    value,
+    isFinal,
+  };
 }
 
 const CLOSE_MAP = 125;
@@ -97,16 +114,31 @@ class Members {
   }
 
   add(key: Data, value: Data): void {
-    const word = typeof key === 'object' ? wordOf(key) ?? '' : '';
+    const word = typeof key === 'object' ? (wordOf(key) ?? '') : '';
     switch (word) {
-      case 'process': this.process = this.once(':process', this.process, value); break;
-      case 'type': this.type = this.once(':type', this.type, value); break;
-      case 'f': this.f = this.once(':f', this.f, value); break;
-      case 'value': this.value = this.once(':value', this.value, value); break;
-      case 'key': this.key = this.once(':key', this.key, value); break;
-      case 'time': this.time = this.once(':time', this.time, value); break;
-      case 'final?': this.isFinal = value === true; break;
-      default: break;
+      case 'process':
+        this.process = this.once(':process', this.process, value);
+        break;
+      case 'type':
+        this.type = this.once(':type', this.type, value);
+        break;
+      case 'f':
+        this.f = this.once(':f', this.f, value);
+        break;
+      case 'value':
+        this.value = this.once(':value', this.value, value);
+        break;
+      case 'key':
+        this.key = this.once(':key', this.key, value);
+        break;
+      case 'time':
+        this.time = this.once(':time', this.time, value);
+        break;
+      case 'final?':
+        this.isFinal = value === true;
+        break;
+      default:
+        break;
     }
   }
 

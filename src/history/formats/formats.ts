@@ -13,7 +13,10 @@ import { valueHistory } from './value-history.ts';
 
 /** Each reader returns the entries of a text in order, up to the first that cannot be read. */
 const READERS: { readonly [name in FormatName]: (text: string) => Iterable<Entry> } = {
-  'json': jsonEntries, 'jepsen-log': logEntries, 'edn': ednEntries, 'edn-lines': ednLinesEntries,
+  'json': jsonEntries,
+  'jepsen-log': logEntries,
+  'edn': ednEntries,
+  'edn-lines': ednLinesEntries,
 };
 
 /** `calls` is the number of calls in the file. Operations that did not take effect are not in the history. */
@@ -39,8 +42,15 @@ export function parseRecording(text: string, format: FormatName): ParsedRecordin
 /** The problem of a text in which no line is recognised as an operation. */
 export function unrecognised(text: string): HistoryProblem {
   const lines = text.split(/\r?\n/, 1000);
-  const line = Math.max(0, lines.findIndex((each) => each.trim() !== ''));
-  return historyProblem(line + 1, 'no operation found; a line with one looks like 0 :invoke :read nil', lines[line] ?? '');
+  const line = Math.max(
+    0,
+    lines.findIndex((each) => each.trim() !== ''),
+  );
+  return historyProblem(
+    line + 1,
+    'no operation found; a line with one looks like 0 :invoke :read nil',
+    lines[line] ?? '',
+  );
 }
 
 /**
@@ -53,7 +63,9 @@ function plain(text: string): string {
 }
 
 const BY_ENDING: readonly (readonly [RegExp, FormatName])[] = [
-  [/\.edn$/i, 'edn'], [/\.(json|jsonl|ndjson)$/i, 'json'], [/\.log$/i, 'jepsen-log'],
+  [/\.edn$/i, 'edn'],
+  [/\.(json|jsonl|ndjson)$/i, 'json'],
+  [/\.log$/i, 'jepsen-log'],
 ];
 
 /**
@@ -67,6 +79,8 @@ export function guessFormat(fileName: string, text: string): FormatName | null {
   const isEdn = /^(?:[[(]\s*)?(?:#[\w.]+\s*)?\{\s*:/.test(beginning);
   if (named !== undefined) return isEdn && named !== 'edn' ? 'edn' : named;
   if (isEdn) return /^\{[^\n]*:key\b/.test(beginning) ? 'edn-lines' : 'edn';
-  const isLog = /(?:^|\s)(?:\d+|:nemesis)\s+:(?:invoke|ok|fail|info)\s+:/.test(beginning) || /\bjepsen\.(?:util|print)\b/.test(beginning);
+  const isLog =
+    /(?:^|\s)(?:\d+|:nemesis)\s+:(?:invoke|ok|fail|info)\s+:/.test(beginning) ||
+    /\bjepsen\.(?:util|print)\b/.test(beginning);
   return isLog ? 'jepsen-log' : /^[[({#]/.test(beginning) ? 'edn' : null;
 }

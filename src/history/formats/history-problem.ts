@@ -14,7 +14,8 @@ export interface HistoryProblem {
 }
 
 /** The content of a history, or the problem that prevents reading it. */
-export type Readable<Content> = ({ readonly ok: true } & Content) | { readonly ok: false; readonly problem: HistoryProblem };
+export type Readable<Content> =
+  ({ readonly ok: true } & Content) | { readonly ok: false; readonly problem: HistoryProblem };
 
 /** The maximum number of characters from a file that a message contains. */
 const LONGEST = 120;

@@ -3,14 +3,37 @@ import { getOrAdd } from '../../base/maps.ts';
 import { type Data, dataOfJson } from './data.ts';
 import { isoMicros } from './iso-time.ts';
 
-type Role = 'process' | 'type' | 'name' | 'key' | 'value' | 'output' | 'time' | 'start' | 'end' | 'error' | 'status' | 'final';
+type Role =
+  'process' | 'type' | 'name' | 'key' | 'value' | 'output' | 'time' | 'start' | 'end' | 'error' | 'status' | 'final';
 
 /** The role of each member, by its name in lower case without `_`, `-` and `?`. */
 const ROLES: ReadonlyMap<string, Role> = new Map([
-  ['process', 'process'], ['client', 'process'], ['clientid', 'process'], ['thread', 'process'], ['worker', 'process'],
-  ['type', 'type'], ['event', 'type'], ['operation', 'name'], ['op', 'name'], ['f', 'name'], ['key', 'key'], ['value', 'value'], ['input', 'value'],
-  ['output', 'output'], ['result', 'output'], ['time', 'time'], ['timestamp', 'time'], ['start', 'start'], ['call', 'start'], ['end', 'end'],
-  ['return', 'end'], ['error', 'error'], ['status', 'status'], ['ok', 'status'], ['success', 'status'], ['final', 'final'],
+  ['process', 'process'],
+  ['client', 'process'],
+  ['clientid', 'process'],
+  ['thread', 'process'],
+  ['worker', 'process'],
+  ['type', 'type'],
+  ['event', 'type'],
+  ['operation', 'name'],
+  ['op', 'name'],
+  ['f', 'name'],
+  ['key', 'key'],
+  ['value', 'value'],
+  ['input', 'value'],
+  ['output', 'output'],
+  ['result', 'output'],
+  ['time', 'time'],
+  ['timestamp', 'time'],
+  ['start', 'start'],
+  ['call', 'start'],
+  ['end', 'end'],
+  ['return', 'end'],
+  ['error', 'error'],
+  ['status', 'status'],
+  ['ok', 'status'],
+  ['success', 'status'],
+  ['final', 'final'],
 ]);
 
 /** The value for each role, or undefined if there is none. */
@@ -23,8 +46,18 @@ export class MemberReader {
 
   read(content: Readonly<Record<string, unknown>>): Members {
     const members: { [role in Role]: Data | undefined } = {
-      process: undefined, type: undefined, name: undefined, key: undefined, value: undefined, output: undefined, time: undefined,
-      start: undefined, end: undefined, error: undefined, status: undefined, final: undefined,
+      process: undefined,
+      type: undefined,
+      name: undefined,
+      key: undefined,
+      value: undefined,
+      output: undefined,
+      time: undefined,
+      start: undefined,
+      end: undefined,
+      error: undefined,
+      status: undefined,
+      final: undefined,
     };
     for (const name of Object.keys(content)) {
       let role = this.roles.get(name);
@@ -48,7 +81,7 @@ export class MemberReader {
 /** Converts a time to a number. Some tools write it as text. */
 export function timeOf(data: Data | undefined): Data | undefined {
   if (typeof data !== 'string') return data;
-  return /^\d+(?:\.\d+)?$/.test(data) ? Number(data) : isoMicros(data) ?? data;
+  return /^\d+(?:\.\d+)?$/.test(data) ? Number(data) : (isoMicros(data) ?? data);
 }
 
 /** Returns an integer that JavaScript may have rounded, or null if there is none. */

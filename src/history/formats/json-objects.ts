@@ -12,7 +12,9 @@ export type JsonObject = Readable<{ readonly line: number; readonly content: Rea
 const DEEPEST = 500;
 /** Longer lines could be nested too deeply for `JSON.parse`, so they are checked first. */
 const LONGEST_QUICK = 2000;
-const [NEWLINE, SPACE, QUOTE, COMMA, COLON, OPEN_LIST, BACKSLASH, CLOSE_LIST, OPEN_MAP, CLOSE_MAP] = [10, 32, 34, 44, 58, 91, 92, 93, 123, 125] as const;
+const [NEWLINE, SPACE, QUOTE, COMMA, COLON, OPEN_LIST, BACKSLASH, CLOSE_LIST, OPEN_MAP, CLOSE_MAP] = [
+  10, 32, 34, 44, 58, 91, 92, 93, 123, 125,
+] as const;
 
 export function* jsonObjects(text: string): Generator<JsonObject> {
   const scanner = new Scanner(text);
@@ -23,10 +25,17 @@ export function* jsonObjects(text: string): Generator<JsonObject> {
       yield { ok: true, line, content: quick };
       continue;
     }
-    const refuse = (message: string): JsonObject => ({ ok: false, problem: historyProblem(line, message, lineAt(text, at)) });
+    const refuse = (message: string): JsonObject => ({
+      ok: false,
+      problem: historyProblem(line, message, lineAt(text, at)),
+    });
     const members = code === OPEN_MAP ? scanner.skipObject() : null;
     if (members === null) {
-      yield refuse(scanner.isTooDeep ? `a value is nested too deeply (more than ${DEEPEST} levels)` : 'each line must be a complete JSON object');
+      yield refuse(
+        scanner.isTooDeep
+          ? `a value is nested too deeply (more than ${DEEPEST} levels)`
+          : 'each line must be a complete JSON object',
+      );
       return;
     }
     const content = objectIn(text.slice(at, scanner.at));
@@ -34,7 +43,11 @@ export function* jsonObjects(text: string): Generator<JsonObject> {
     else if (members !== Object.keys(content).length) yield refuse('an object must not have the same member twice');
     else yield { ok: true, line, content };
   }
-  if (scanner.isOpen) yield { ok: false, problem: historyProblem(scanner.line, 'the array is not closed: the file is cut off', 'the end of the text') };
+  if (scanner.isOpen)
+    yield {
+      ok: false,
+      problem: historyProblem(scanner.line, 'the array is not closed: the file is cut off', 'the end of the text'),
+    };
 }
 
 function objectIn(text: string): Readonly<Record<string, unknown>> | null {

@@ -41,10 +41,16 @@ function lineOf(process: number, type: Line['type'], call: Call, model: ModelNam
 
 function saidBy(call: Call): Pick<Line, 'value'> {
   switch (call.type) {
-    case 'read': case 'delete': return {};
-    case 'write': case 'append': return { value: call.value };
-    case 'cas': return { value: [call.expected, call.value] };
-    default: return unreachable(call);
+    case 'read':
+    case 'delete':
+      return {};
+    case 'write':
+    case 'append':
+      return { value: call.value };
+    case 'cas':
+      return { value: [call.expected, call.value] };
+    default:
+      return unreachable(call);
   }
 }
 

@@ -9,7 +9,10 @@ import { type Entry, OTHER, problemEntry, type RecordedEvent, type Result } from
 import { inexactIn, MemberReader, type Members, timeOf } from './json-members.ts';
 import { jsonObjects } from './json-objects.ts';
 
-const TYPES: ReadonlyMap<string, RecordedEvent['type']> = new Map([['call', 'invoke'], ['return', 'ok']]);
+const TYPES: ReadonlyMap<string, RecordedEvent['type']> = new Map([
+  ['call', 'invoke'],
+  ['return', 'ok'],
+]);
 /** Operations whose result only confirms that they took effect. */
 const WRITES: ReadonlySet<string> = new Set(['write', 'put', 'append', 'delete']);
 
@@ -32,9 +35,15 @@ function entryOf(members: Members, line: number): Entry {
   }
   const inexact = inexactIn(value) ?? inexactIn(output);
   if (inexact !== null) {
-    return problemEntry(line, 'the value must be at most 2^53, which JSON can represent exactly (write a larger number as a string)', String(inexact));
+    return problemEntry(
+      line,
+      'the value must be at most 2^53, which JSON can represent exactly (write a larger number as a string)',
+      String(inexact),
+    );
   }
-  return members.start === undefined ? eventEntry(members, line, process ?? null) : operationEntry(members, line, process ?? null);
+  return members.start === undefined
+    ? eventEntry(members, line, process ?? null)
+    : operationEntry(members, line, process ?? null);
 }
 
 function eventEntry(members: Members, line: number, process: number | null): Entry {
@@ -43,10 +52,20 @@ function eventEntry(members: Members, line: number, process: number | null): Ent
   const type = TYPES.get(word) ?? word;
   if (!isType(type)) return problemEntry(line, 'type must be "invoke", "ok", "fail" or "info"', shown(given));
   const name = nameOf(members);
-  if (name === null) return problemEntry(line, 'operation must be a name such as "read" or "write"', shown(members.name));
+  if (name === null)
+    return problemEntry(line, 'operation must be a name such as "read" or "write"', shown(members.name));
   const time = timeOf(members.time) ?? null;
   if (time !== null && typeof time !== 'number') return problemEntry(line, 'time must be a number', shown(time));
-  return { line, time, process, type, name, key: key ?? undefined, value: type === 'invoke' ? value : output ?? value, isFinal: final === true };
+  return {
+    line,
+    time,
+    process,
+    type,
+    name,
+    key: key ?? undefined,
+    value: type === 'invoke' ? value : (output ?? value),
+    isFinal: final === true,
+  };
 }
 
 /**
@@ -59,15 +78,17 @@ function operationEntry(members: Members, line: number, process: number | null):
   const end = timeOf(members.end) ?? null;
   // Some tools use `type` for the name of the operation.
   const name = nameOf(members) ?? (typeof type === 'string' && !isType(type) ? type : null);
-  if (name === null) return problemEntry(line, 'operation must be a name such as "read" or "write"', shown(members.name));
+  if (name === null)
+    return problemEntry(line, 'operation must be a name such as "read" or "write"', shown(members.name));
   if (typeof start !== 'number') return problemEntry(line, 'start must be a number', shown(start));
-  if (end !== null && typeof end !== 'number') return problemEntry(line, 'end must be a number, or null for an operation without a result', shown(end));
+  if (end !== null && typeof end !== 'number')
+    return problemEntry(line, 'end must be a number, or null for an operation without a result', shown(end));
   if (end !== null && end < start) return problemEntry(line, `end must not be before start (${start})`, shown(end));
   const isRead = name === 'read' || name === 'get';
   const common = { line, process, key: key ?? undefined, isFinal: final === true };
   const call = { ...common, time: start, type: 'invoke', name, value: isRead ? undefined : value } as const;
-  const told = WRITES.has(name.toLowerCase()) ? value : output ?? value;
-  const answer = end === null ? null : { ...common, time: end, type: resultOf(members), name, value: told } as const;
+  const told = WRITES.has(name.toLowerCase()) ? value : (output ?? value);
+  const answer = end === null ? null : ({ ...common, time: end, type: resultOf(members), name, value: told } as const);
   return { type: 'operation', call, answer };
 }
 
@@ -75,7 +96,11 @@ function operationEntry(members: Members, line: number, process: number | null):
 function resultOf({ type, error, status, output }: Members): Result {
   if (type === 'ok' || type === 'fail' || type === 'info') return type;
   const reported = error ?? (isMap(output) ? memberOf(output, 'Error') : undefined) ?? '';
-  const isGood = status === undefined || status === null || status === true || (typeof status === 'string' && /^(?:ok|success|succeeded|done)$/i.test(status));
+  const isGood =
+    status === undefined ||
+    status === null ||
+    status === true ||
+    (typeof status === 'string' && /^(?:ok|success|succeeded|done)$/i.test(status));
   return isGood && (reported === '' || reported === false) ? 'ok' : 'info';
 }
 

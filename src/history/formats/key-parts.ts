@@ -26,7 +26,14 @@ export function keyParts(recording: Recording, keying: Keying): readonly KeyPart
     const given = keying === 'member' ? operation.key : firstOf(operation.asked);
     const key = keyText(given ?? null);
     const part = getOrAdd(parts, key, () => ({ operations: [], events: [] }));
-    const own = keying === 'member' ? operation : { ...operation, asked: withoutKey(operation.asked, given, operation.name), told: withoutKey(operation.told, given, operation.name) };
+    const own =
+      keying === 'member'
+        ? operation
+        : {
+            ...operation,
+            asked: withoutKey(operation.asked, given, operation.name),
+            told: withoutKey(operation.told, given, operation.name),
+          };
     const number = part.operations.push(own) - 1;
     part.events.push(number);
     places[event] = [key, number];

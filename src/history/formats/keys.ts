@@ -53,7 +53,10 @@ export function withoutKey(value: Data | undefined, key: Data | undefined, name:
 }
 
 function isSame(one: Data | undefined, other: Data | undefined): boolean {
-  return one === other || (one !== undefined && other !== undefined && typeof one === typeof other && keyText(one) === keyText(other));
+  return (
+    one === other ||
+    (one !== undefined && other !== undefined && typeof one === typeof other && keyText(one) === keyText(other))
+  );
 }
 
 export function isCompareAndSet(name: string): boolean {

@@ -36,8 +36,10 @@ export function* logEntries(text: string): Generator<Entry> {
     const isPrefixed = parts?.[1] !== undefined || !/^\d/.test(content);
     if (hasPrefix === true && !isPrefixed) continue;
     if (parts !== null) hasPrefix ??= isPrefixed;
-    const entry = hasPrefix === false && FOREIGN.test(content) ? problemEntry(line, `an operation must look like ${LOG_EXAMPLE}, as others of this file do`, content)
-      : entryOf(content, parts, line);
+    const entry =
+      hasPrefix === false && FOREIGN.test(content)
+        ? problemEntry(line, `an operation must look like ${LOG_EXAMPLE}, as others of this file do`, content)
+        : entryOf(content, parts, line);
     if (entry !== null) yield entry;
   }
 }
@@ -45,19 +47,28 @@ export function* logEntries(text: string): Generator<Entry> {
 /** Returns null if the line does not describe an operation. */
 function entryOf(content: string, parts: RegExpExecArray | null, line: number): Entry | null {
   const [, , who = '', type = '', name = '', rest = ''] = parts ?? [];
-  if (!isType(type)) return BEGINNING.test(content) ? problemEntry(line, `an operation must look like ${LOG_EXAMPLE}`, content) : null;
+  if (!isType(type))
+    return BEGINNING.test(content) ? problemEntry(line, `an operation must look like ${LOG_EXAMPLE}`, content) : null;
   if (who.startsWith(':')) return OTHER;
   const process = Number(who);
   if (!Number.isSafeInteger(process)) return problemEntry(line, 'the process must be a whole number up to 2^53', who);
   const common = { line, time: null, process, name, key: undefined, isFinal: false };
   if (rest.trim() === '') return problemEntry(line, 'a value or a reason is missing', 'the end of the line');
   const found = valueIn(rest);
-  if (type === 'fail' && name === 'cas' && OLD_LOGGER.test(content) && found !== null && found.isAlone && isList(found.value)) {
+  if (
+    type === 'fail' &&
+    name === 'cas' &&
+    OLD_LOGGER.test(content) &&
+    found !== null &&
+    found.isAlone &&
+    isList(found.value)
+  ) {
     return { ...common, type: 'ok', value: false };
   }
   // A reason can be in the place of the value.
   if (type === 'fail' || type === 'info') return { ...common, type, value: undefined };
-  if (found === null || (name === 'read' && nameText(found.value).startsWith(':'))) return problemEntry(line, 'expected a value: nil, a number, a list or a string', rest.trim());
+  if (found === null || (name === 'read' && nameText(found.value).startsWith(':')))
+    return problemEntry(line, 'expected a value: nil, a number, a list or a string', rest.trim());
   return { ...common, type, value: found.value };
 }
 

@@ -49,7 +49,8 @@ export function recordingOf(entries: Iterable<Entry>): ParsedRecording {
   return { ok: true, recording: recorder.finish() };
 }
 
-const MIXED = 'some operations have a start and an end, and others a call and a result on separate lines; a file can have only one kind';
+const MIXED =
+  'some operations have a start and an end, and others a call and a result on separate lines; a file can have only one kind';
 
 class Recorder {
   private readonly operations: RecordedOperation[] = [];
@@ -72,12 +73,19 @@ class Recorder {
       case 'operation':
         this.timed.push([entry.call, entry.answer]);
         return this.events.length === 0 ? null : historyProblem(entry.call.line, MIXED, entry.call.name);
-      case 'invoke': case 'ok': case 'fail': case 'info':
+      case 'invoke':
+      case 'ok':
+      case 'fail':
+      case 'info':
         if (this.timed.length > 0) return historyProblem(entry.line, MIXED, entry.name);
         this.noteTime(entry);
         this.hasProcesses ??= entry.process !== null;
         if (this.hasProcesses !== (entry.process !== null)) {
-          return historyProblem(entry.line, `an operation must ${this.hasProcesses ? 'have a process, as others of this history have' : 'not have a process, because others of this history have none'}`, entry.name);
+          return historyProblem(
+            entry.line,
+            `an operation must ${this.hasProcesses ? 'have a process, as others of this history have' : 'not have a process, because others of this history have none'}`,
+            entry.name,
+          );
         }
         if (entry.process === null) return this.hearNameless(entry);
         return entry.type === 'invoke' ? this.hearCall(entry, entry.process) : this.hearResult(entry, entry.process);
@@ -89,7 +97,9 @@ class Recorder {
     const { operations, events } = this;
     const { line, length } = this.jump;
     return {
-      operations, events, hasOperations: this.hasOthers || operations.length > 0,
+      operations,
+      events,
+      hasOperations: this.hasOthers || operations.length > 0,
       jumpsBackAt: length > 0 && length > (this.latest - this.earliest) / 2 ? line : null,
     };
   }
@@ -106,11 +116,24 @@ class Recorder {
     const { line, time, name, key, value, isFinal } = event;
     const open = this.waiting.get(process);
     if (open !== undefined) {
-      return historyProblem(line, `process ${process} starts an operation, but its operation of line ${at(this.operations, open).call.line} has no result yet (ok, fail or info); a process has one operation at a time`);
+      return historyProblem(
+        line,
+        `process ${process} starts an operation, but its operation of line ${at(this.operations, open).call.line} has no result yet (ok, fail or info); a process has one operation at a time`,
+      );
     }
     this.waiting.set(process, this.operations.length);
     this.events.push(this.operations.length);
-    this.operations.push({ process, name, key, asked: value, isFinal, call: { line, time }, result: null, told: undefined, answer: null });
+    this.operations.push({
+      process,
+      name,
+      key,
+      asked: value,
+      isFinal,
+      call: { line, time },
+      result: null,
+      told: undefined,
+      answer: null,
+    });
     return null;
   }
 
@@ -122,10 +145,22 @@ class Recorder {
     }
     const operation = at(this.operations, index);
     if (name !== operation.name) {
-      return historyProblem(line, `the result must belong to the ${operation.name} that process ${process} started on line ${operation.call.line}`, name);
+      return historyProblem(
+        line,
+        `the result must belong to the ${operation.name} that process ${process} started on line ${operation.call.line}`,
+        name,
+      );
     }
-    if (event.key !== undefined && event.key !== operation.key && (operation.key === undefined || keyText(event.key) !== keyText(operation.key))) {
-      return historyProblem(line, `the result must belong to the ${operation.name} that process ${process} started on line ${operation.call.line}${operation.key === undefined ? ' without a key' : ` on key ${JSON.stringify(keyText(operation.key))}`}`, `key ${JSON.stringify(keyText(event.key))}`);
+    if (
+      event.key !== undefined &&
+      event.key !== operation.key &&
+      (operation.key === undefined || keyText(event.key) !== keyText(operation.key))
+    ) {
+      return historyProblem(
+        line,
+        `the result must belong to the ${operation.name} that process ${process} started on line ${operation.call.line}${operation.key === undefined ? ' without a key' : ` on key ${JSON.stringify(keyText(operation.key))}`}`,
+        `key ${JSON.stringify(keyText(event.key))}`,
+      );
     }
     this.waiting.delete(process);
     operation.result = type;
@@ -156,12 +191,17 @@ class Recorder {
   private hearTimed(): void {
     if (this.timed.length === 0) return;
     const timed = this.timed.toSorted(([a], [b]) => a.time - b.time);
-    const ends = [...timed.keys()].filter((number) => timed[number]?.[1]?.type === 'ok')
+    const ends = [...timed.keys()]
+      .filter((number) => timed[number]?.[1]?.type === 'ok')
       .sort((a, b) => (timed[a]?.[1]?.time ?? 0) - (timed[b]?.[1]?.time ?? 0));
     const first = this.operations.length;
     let next = 0;
     const answerBefore = (time: number): void => {
-      for (let number = ends[next]; number !== undefined && (timed[number]?.[1]?.time ?? 0) < time; number = ends[next]) {
+      for (
+        let number = ends[next];
+        number !== undefined && (timed[number]?.[1]?.time ?? 0) < time;
+        number = ends[next]
+      ) {
         this.events.push(~(first + number));
         next += 1;
       }
@@ -180,7 +220,14 @@ function operationOf(call: TimedEvent, answer: TimedEvent | null, process: numbe
   const { line, time, name, key, value, isFinal } = call;
   const result = answer === null || answer.type === 'invoke' ? null : answer.type;
   return {
-    process, name, key, asked: value, isFinal, call: { line, time },
-    result, told: answer?.value, answer: answer === null ? null : { line, time: answer.time },
+    process,
+    name,
+    key,
+    asked: value,
+    isFinal,
+    call: { line, time },
+    result,
+    told: answer?.value,
+    answer: answer === null ? null : { line, time: answer.time },
   };
 }

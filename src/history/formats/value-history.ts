@@ -22,8 +22,15 @@ export interface ValueDialect {
 export type ValueHistory = Readable<{ readonly history: History<Call, Answer>; readonly nilReads: number }>;
 
 const NAMES: ReadonlyMap<string, Call['type']> = new Map([
-  ['read', 'read'], ['get', 'read'], ['write', 'write'], ['put', 'write'], ['append', 'append'], ['delete', 'delete'],
-  ['cas', 'cas'], ['compare-and-set', 'cas'], ['compare-and-swap', 'cas'],
+  ['read', 'read'],
+  ['get', 'read'],
+  ['write', 'write'],
+  ['put', 'write'],
+  ['append', 'append'],
+  ['delete', 'delete'],
+  ['cas', 'cas'],
+  ['compare-and-set', 'cas'],
+  ['compare-and-swap', 'cas'],
 ]);
 
 /** Returns the type of a register operation, or undefined if the name is not one. */
@@ -58,7 +65,8 @@ class Reader {
     const { process, result, call: mention, answer } = recorded;
     const call = this.callOf(recorded);
     if (call === null || result === 'fail') return null;
-    if (result !== 'ok' || answer === null) return { process, input: call, output: null, isOpen: true, call: mention, answer: null };
+    if (result !== 'ok' || answer === null)
+      return { process, input: call, output: null, isOpen: true, call: mention, answer: null };
     const output = this.answerTo(call, recorded);
     if (output === undefined) return null;
     return { process, input: call, output, isOpen: false, call: mention, answer };
@@ -73,7 +81,11 @@ class Reader {
     const { line, value } = this.collection;
     const kind = isList(value) ? 'list' : isCollection(value) && dataText(value).startsWith('{') ? 'map' : 'set';
     const models = kind === 'map' ? '--model bank' : '--model set or set-full';
-    return historyProblem(line, `a register holds a single value, and no operation wrote a ${kind} (try ${models})`, dataText(value));
+    return historyProblem(
+      line,
+      `a register holds a single value, and no operation wrote a ${kind} (try ${models})`,
+      dataText(value),
+    );
   }
 
   private refuse(line: number, message: string, found: string | null = null): null {
@@ -82,7 +94,10 @@ class Reader {
   }
 
   private callOf(recorded: RecordedOperation): Call | null {
-    const { name, call: { line } } = recorded;
+    const {
+      name,
+      call: { line },
+    } = recorded;
     const type = registerOperation(name);
     const { model } = this.dialect;
     if (type === undefined || !CALLS[model].includes(type)) {
@@ -92,18 +107,23 @@ class Reader {
     if (key === null) return null;
     const value = this.valueOf(recorded.asked, recorded);
     switch (type) {
-      case 'read': case 'delete': return { type, key };
-      case 'write': case 'append':
+      case 'read':
+      case 'delete':
+        return { type, key };
+      case 'write':
+      case 'append':
         if (value === undefined) return this.refuse(line, `a ${type} must have a value`);
         this.writesCollections ||= isCollection(value);
         return { type, key, value: scalarOf(value) };
       case 'cas': {
         const [expected, next, ...more] = isList(value) ? value : [];
-        if (expected === undefined || next === undefined || more.length > 0) return this.refuse(line, 'the value of a cas must be [expected new]', dataText(value ?? null));
+        if (expected === undefined || next === undefined || more.length > 0)
+          return this.refuse(line, 'the value of a cas must be [expected new]', dataText(value ?? null));
         this.writesCollections ||= isCollection(next);
         return { type, key, expected: scalarOf(expected), value: scalarOf(next) };
       }
-      default: return unreachable(type);
+      default:
+        return unreachable(type);
     }
   }
 
@@ -112,17 +132,29 @@ class Reader {
     if (keying === 'none') return '';
     const given = key ?? (isList(asked) && asked.length > 1 ? asked[0] : undefined);
     if (given === undefined) {
-      return this.refuse(line, keying === 'member' ? 'an operation must have a key, as others of this history have' : 'the value must have the form [key value], as others of this history have', asked === undefined ? null : dataText(asked));
+      return this.refuse(
+        line,
+        keying === 'member'
+          ? 'an operation must have a key, as others of this history have'
+          : 'the value must have the form [key value], as others of this history have',
+        asked === undefined ? null : dataText(asked),
+      );
     }
     if (model !== 'kv' && key !== undefined) {
-      return this.refuse(line, `--model ${model} has a single register without a key (use --model kv for keys)`, dataText(given));
+      return this.refuse(
+        line,
+        `--model ${model} has a single register without a key (use --model kv for keys)`,
+        dataText(given),
+      );
     }
     return getOrAdd(this.keys, given, () => keyText(given));
   }
 
   /** Returns the value without the key, if the key is a part of it. */
   private valueOf(value: Data | undefined, { asked, key, name }: RecordedOperation): Data | undefined {
-    return this.dialect.keying === 'none' || key !== undefined ? value : withoutKey(value, isList(asked) ? asked[0] : undefined, name);
+    return this.dialect.keying === 'none' || key !== undefined
+      ? value
+      : withoutKey(value, isList(asked) ? asked[0] : undefined, name);
   }
 
   /** Returns undefined if the answer has no information, or if there is a problem. */
@@ -139,7 +171,11 @@ class Reader {
     }
     const isRestated = told !== undefined && told !== null && told !== true && call.type !== 'delete';
     if (isRestated && !repeats(recorded.asked, told)) {
-      this.refuse(line, `the result must belong to the ${call.type} that process ${recorded.process} started on line ${recorded.call.line} with the value ${dataText(recorded.asked ?? null)}`, dataText(told));
+      this.refuse(
+        line,
+        `the result must belong to the ${call.type} that process ${recorded.process} started on line ${recorded.call.line} with the value ${dataText(recorded.asked ?? null)}`,
+        dataText(told),
+      );
       return undefined;
     }
     return call.type === 'cas' ? true : null;
@@ -163,6 +199,14 @@ class Reader {
 /** Whether a result repeats the value of its call. */
 function repeats(asked: Data | undefined, told: Data): boolean {
   if (asked === told) return true;
-  if (isList(asked) && isList(told) && asked.length === 2 && told.length === 2 && asked[0] === told[0] && asked[1] === told[1]) return true;
+  if (
+    isList(asked) &&
+    isList(told) &&
+    asked.length === 2 &&
+    told.length === 2 &&
+    asked[0] === told[0] &&
+    asked[1] === told[1]
+  )
+    return true;
   return asked !== undefined && dataText(asked) === dataText(told);
 }

@@ -31,9 +31,7 @@ export interface Step {
  * Returns a short cycle of steps that makes an order impossible, or null if the blocks can be put in order.
  * `needs` contains the needs of each block.
  */
-export function findCycle(
-  needs: readonly (readonly Need[])[], lines: readonly (readonly Stop[])[],
-): Step[] | null {
+export function findCycle(needs: readonly (readonly Need[])[], lines: readonly (readonly Stop[])[]): Step[] | null {
   const onCycle = blockOnCycle(needs, lines);
   if (onCycle === null) return null;
   const cycleThrough = cycleFinder(needs, lines);
@@ -50,17 +48,19 @@ export function findCycle(
  * blocks are placed, or when none of the remaining ones can be. Returns a block that is on a cycle, or null if
  * all blocks were placed.
  */
-function blockOnCycle(
-  needs: readonly (readonly Need[])[], lines: readonly (readonly Stop[])[],
-): number | null {
+function blockOnCycle(needs: readonly (readonly Need[])[], lines: readonly (readonly Stop[])[]): number | null {
   const linesOf = needs.map(() => new Set<number>());
-  lines.forEach((stops, line) => stops.forEach(({ block }) => {
-    if (block !== null) at(linesOf, block).add(line);
-  }));
+  lines.forEach((stops, line) =>
+    stops.forEach(({ block }) => {
+      if (block !== null) at(linesOf, block).add(line);
+    }),
+  );
   const needsOfLines = lines.map((): [block: number, count: number][] => []);
-  needs.forEach((needsOfBlock, block) => needsOfBlock.forEach(({ line, count }) => {
-    at(needsOfLines, line).push([block, count]);
-  }));
+  needs.forEach((needsOfBlock, block) =>
+    needsOfBlock.forEach(({ line, count }) => {
+      at(needsOfLines, line).push([block, count]);
+    }),
+  );
   const watches = lines.map((stops, line) => new Watch(stops, at(needsOfLines, line)));
   const isPlaced = needs.map(() => false);
   const needsLeft = needs.map(({ length }) => length);
@@ -146,13 +146,16 @@ class Watch {
 
 /** Returns a function that finds one of the shortest cycles through a block, which must be on a cycle. */
 function cycleFinder(
-  needs: readonly (readonly Need[])[], lines: readonly (readonly Stop[])[],
+  needs: readonly (readonly Need[])[],
+  lines: readonly (readonly Stop[])[],
 ): (start: number) => Step[] {
   /** For each block, the index of its first stop in each line. */
   const firstStops = needs.map(() => new Map<number, number>());
-  lines.forEach((stops, line) => stops.forEach(({ block }, index) => {
-    if (block !== null) getOrAdd(at(firstStops, block), line, () => index);
-  }));
+  lines.forEach((stops, line) =>
+    stops.forEach(({ block }, index) => {
+      if (block !== null) getOrAdd(at(firstStops, block), line, () => index);
+    }),
+  );
   const stepBetween = (from: number, to: number): Step | null => {
     if (from === to) return null;
     for (const { line, count, entry } of at(needs, to)) {

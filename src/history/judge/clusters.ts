@@ -26,7 +26,8 @@ export type Decision =
  * search must decide.
  */
 export function decideByClusters<State, Input, Output>(
-  operations: readonly Operation<Input, Output>[], precedence: Precedence,
+  operations: readonly Operation<Input, Output>[],
+  precedence: Precedence,
   model: Model<State, Input, Output>,
 ): Decision | null {
   const effects = effectsOf(operations, model);
@@ -63,10 +64,12 @@ function findConflict(sources: Sources, precedence: Precedence): readonly number
   const inversion = findInversion(places, precedence);
   if (inversion !== null) return [inversion.member, ...sufficientFor(inversion.entry, inversion.member)];
   const cycle = findCircle(places, precedence);
-  return cycle?.flatMap(({ exit, entry }, number) => {
-    const after = at(cycle, (number + 1) % cycle.length);
-    return [...exit === BEGINNING ? [] : [exit], ...sufficientFor(entry, after.exit)];
-  }) ?? null;
+  return (
+    cycle?.flatMap(({ exit, entry }, number) => {
+      const after = at(cycle, (number + 1) % cycle.length);
+      return [...(exit === BEGINNING ? [] : [exit]), ...sufficientFor(entry, after.exit)];
+    }) ?? null
+  );
 }
 
 /**
@@ -74,10 +77,14 @@ function findConflict(sources: Sources, precedence: Precedence): readonly number
  * operation that must come after it.
  */
 function findInversion(
-  places: Places, precedence: Precedence,
+  places: Places,
+  precedence: Precedence,
 ): { readonly member: number; readonly entry: number } | null {
-  const stops = new Map(precedence.lines.flatMap((operations, line) =>
-    operations.map((operation, index) => [operation, { line, index }] as const)));
+  const stops = new Map(
+    precedence.lines.flatMap((operations, line) =>
+      operations.map((operation, index) => [operation, { line, index }] as const),
+    ),
+  );
   for (const members of places.members) {
     const ahead: Needs = new Map();
     let level: number[] = [];

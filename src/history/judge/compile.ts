@@ -146,7 +146,8 @@ export interface Compiled {
 
 /** Compiles the operations of a history, or of one of its keys. */
 export function compile<State, Input, Output>(
-  model: Model<State, Input, Output>, operations: readonly Operation<Input, Output>[],
+  model: Model<State, Input, Output>,
+  operations: readonly Operation<Input, Output>[],
 ): Compiled {
   const identify = (state: State): Identity => identityOf(state, model);
   const { known: knowledge, mattering } = knowledgeOf(model, operations, identify);
@@ -155,10 +156,11 @@ export function compile<State, Input, Output>(
   /** An operation of each kind. */
   const samples: Operation<Input, Output>[] = [];
   const known = new Map<Identity, number>();
-  const kindOf = (identity: Identity, kind: Kind, sample: Operation<Input, Output>): number => getOrAdd(known, identity, () => {
-    samples.push(sample);
-    return kinds.push(kind) - 1;
-  });
+  const kindOf = (identity: Identity, kind: Kind, sample: Operation<Input, Output>): number =>
+    getOrAdd(known, identity, () => {
+      samples.push(sample);
+      return kinds.push(kind) - 1;
+    });
   const numbers = ints(operations.length);
   for (let i = 0; i < operations.length; i++) {
     const operation = at(operations, i);
@@ -217,7 +219,8 @@ function guardIdentity({ needs, avoids, leaves }: Kind): Identity {
 }
 
 function unguardedIdentity<State, Input, Output>(
-  model: Model<State, Input, Output>, { input, output, isOpen }: Operation<Input, Output>,
+  model: Model<State, Input, Output>,
+  { input, output, isOpen }: Operation<Input, Output>,
 ): Identity {
   const identity = model.identifyOperation?.(input, output, isOpen) ?? canonicalText([input, output, isOpen]);
   return `call ${identity}`;

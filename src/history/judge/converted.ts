@@ -4,7 +4,8 @@ import type { History, Operation } from './history.ts';
 
 /** Omits the operations for which `convert` returns null, together with their events. */
 export function convertedHistory<Recorded, Input, Output>(
-  recorded: readonly Recorded[], events: readonly number[],
+  recorded: readonly Recorded[],
+  events: readonly number[],
   convert: (operation: Recorded, number: number) => Operation<Input, Output> | null,
 ): History<Input, Output> {
   const numbers = ints(recorded.length, -1);

@@ -34,7 +34,10 @@ const STEPS_OF_A_TRY = 20;
  * `suspects` is a subset that may have none already, or null.
  */
 export function minimize(
-  answered: readonly number[], suspects: readonly number[] | null, decide: DecideOn, bounds: Bounds,
+  answered: readonly number[],
+  suspects: readonly number[] | null,
+  decide: DecideOn,
+  bounds: Bounds,
 ): Window {
   let strict = answered;
   let steps = 0;

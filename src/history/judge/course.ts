@@ -99,14 +99,21 @@ export class Course {
       const entry = trail.pop() ?? 0;
       const what = entry >> DEED_BITS;
       switch (entry & DEED) {
-        case PLACED: this.takeBackPlace(what); break;
-        case USED: this.takeBackUse(what); break;
-        case CALLED: this.takeBackCall(what); break;
+        case PLACED:
+          this.takeBackPlace(what);
+          break;
+        case USED:
+          this.takeBackUse(what);
+          break;
+        case CALLED:
+          this.takeBackCall(what);
+          break;
         case ANSWERED:
           this.position--;
           this.flip(what);
           break;
-        default: this.takeBackExpiry(what);
+        default:
+          this.takeBackExpiry(what);
       }
     }
     this.state = mark.state;
@@ -196,9 +203,15 @@ export class Course {
     this.position++;
     this.did(CALLED, operation);
     switch (int(this.open.role, operation)) {
-      case OPEN: this.open.call(operation, 1); break;
-      case OPTIONAL: this.waiting.append(this.waiting.optional, operation); break;
-      case CLOSED: this.callClosed(operation); break;
+      case OPEN:
+        this.open.call(operation, 1);
+        break;
+      case OPTIONAL:
+        this.waiting.append(this.waiting.optional, operation);
+        break;
+      case CLOSED:
+        this.callClosed(operation);
+        break;
       default:
     }
   }

@@ -43,7 +43,9 @@ const STEPS_OF_AN_EASY_ONE = 32;
 
 /** Returns a question for each key, or a single question if the level covers all keys together. */
 export function questionsOf<State, Input, Output>(
-  history: History<Input, Output>, model: Model<State, Input, Output>, level: Level,
+  history: History<Input, Output>,
+  model: Model<State, Input, Output>,
+  level: Level,
 ): readonly Question<Input, Output>[] {
   const parts = isAcrossKeys(level) ? [{ key: null, ...history }] : partsOf(history, model);
   return parts.map((part) => {
@@ -53,7 +55,8 @@ export function questionsOf<State, Input, Output>(
       history: part,
       decide: (doubted, bounds) => {
         if (level === 'linearizable') return decideInRealTime(part, own, doubted, bounds);
-        return isAcrossKeys(level) ? decideAcrossKeys(part, model, level, doubted, bounds)
+        return isAcrossKeys(level)
+          ? decideAcrossKeys(part, model, level, doubted, bounds)
           : decideInProgramOrder(part, own, level, doubted, bounds);
       },
     };
@@ -62,7 +65,9 @@ export function questionsOf<State, Input, Output>(
 
 /** Returns a question for each key of a history in which some reads may return old values. */
 export function questionsOfClients<State, Input, Output>(
-  history: History<Input, Output>, freshness: readonly Freshness[], model: Model<State, Input, Output>,
+  history: History<Input, Output>,
+  freshness: readonly Freshness[],
+  model: Model<State, Input, Output>,
 ): readonly Question<Input, Output>[] {
   const keyOf = (input: Input): string | number => model.keyOf?.(input) ?? '';
   const partsUnder = (doubted: Doubted): ReturnType<typeof partsOf<State, Input, Output>> => {
@@ -84,7 +89,10 @@ export function questionsOfClients<State, Input, Output>(
 const NOTHING: Decision = { verdict: 'ok', reason: null, suspects: null, steps: 0 };
 
 function decideInRealTime<State, Input, Output>(
-  history: History<Input, Output>, model: Model<State, Input, Output>, doubted: Doubted, bounds: Bounds,
+  history: History<Input, Output>,
+  model: Model<State, Input, Output>,
+  doubted: Doubted,
+  bounds: Bounds,
 ): Decision {
   const { operations, events } = inTheirTime(history, doubted, model);
   const compiled = compile(model, operations);
@@ -92,7 +100,11 @@ function decideInRealTime<State, Input, Output>(
   if (quick.verdict !== 'unknown') return decided(quick);
   const view = atAnyLaterTime(history, doubted);
   const { kept, precedence } = constraintsOf('linearizable', view, model, history);
-  const plain = decideByClusters(kept.map((number) => at(view.operations, number)), precedence, model);
+  const plain = decideByClusters(
+    kept.map((number) => at(view.operations, number)),
+    precedence,
+    model,
+  );
   if (plain?.type === 'violation') return convicted(plain.operations, kept, quick.steps);
   // With doubted operations, this result is not certain: `clusters.ts` lets them take effect at any later
   // time, which allows more orders than real time does.
@@ -101,7 +113,10 @@ function decideInRealTime<State, Input, Output>(
 }
 
 function decideInProgramOrder<State, Input, Output>(
-  history: History<Input, Output>, model: Model<State, Input, Output>, level: Level, doubted: Doubted,
+  history: History<Input, Output>,
+  model: Model<State, Input, Output>,
+  level: Level,
+  doubted: Doubted,
   bounds: Bounds,
 ): Decision {
   const view = atAnyLaterTime(history, doubted);
@@ -114,7 +129,10 @@ function decideInProgramOrder<State, Input, Output>(
 }
 
 function decideAcrossKeys<State, Input, Output>(
-  history: History<Input, Output>, model: Model<State, Input, Output>, level: Level, doubted: Doubted,
+  history: History<Input, Output>,
+  model: Model<State, Input, Output>,
+  level: Level,
+  doubted: Doubted,
   bounds: Bounds,
 ): Decision {
   const view = atAnyLaterTime(history, doubted);
@@ -133,7 +151,9 @@ function decideAcrossKeys<State, Input, Output>(
  * is also one if all keys are covered together.
  */
 function violationOnOneKey<State, Input, Output>(
-  operations: readonly Operation<Input, Output>[], events: readonly number[], model: Model<State, Input, Output>,
+  operations: readonly Operation<Input, Output>[],
+  events: readonly number[],
+  model: Model<State, Input, Output>,
 ): readonly number[] | null {
   const numbers = new Map(operations.map((operation, number) => [operation, number]));
   for (const part of partsOf({ operations, events }, model)) {
@@ -146,7 +166,10 @@ function violationOnOneKey<State, Input, Output>(
 }
 
 function searched(
-  operations: readonly Operation[], { events, precedence }: Constraints, compiled: Compiled, bounds: Bounds,
+  operations: readonly Operation[],
+  { events, precedence }: Constraints,
+  compiled: Compiled,
+  bounds: Bounds,
 ): SearchResult {
   const isOpen = operations.map((operation) => operation.isOpen);
   return findOrder({ ...compiled, events, precedence, isOpen }, bounds);

@@ -15,7 +15,9 @@ export type Doubted = readonly boolean[] | null;
  * that still have an answer event.
  */
 export function inTheirTime<State, Input, Output>(
-  history: History<Input, Output>, doubted: Doubted, model: Model<State, Input, Output>,
+  history: History<Input, Output>,
+  doubted: Doubted,
+  model: Model<State, Input, Output>,
 ): History<Input, Output> {
   if (doubted === null) return history;
   const operations = opened(history, doubted);
@@ -32,7 +34,8 @@ export function inTheirTime<State, Input, Output>(
  * Doubted operations may take effect at any time after their call. This is for levels that ignore real time.
  */
 export function atAnyLaterTime<Input, Output>(
-  history: History<Input, Output>, doubted: Doubted,
+  history: History<Input, Output>,
+  doubted: Doubted,
 ): History<Input, Output> {
   if (doubted === null) return history;
   const events = history.events.filter((event) => event >= 0 || !at(doubted, ~event));
@@ -40,14 +43,17 @@ export function atAnyLaterTime<Input, Output>(
 }
 
 function opened<Input, Output>(
-  { operations }: History<Input, Output>, doubted: readonly boolean[],
+  { operations }: History<Input, Output>,
+  doubted: readonly boolean[],
 ): readonly Operation<Input, Output>[] {
   return operations.map((operation, number) =>
-    (at(doubted, number) ? { ...operation, output: null, isOpen: true, answer: null } : operation));
+    at(doubted, number) ? { ...operation, output: null, isOpen: true, answer: null } : operation,
+  );
 }
 
 function isRead<State, Input, Output>(
-  { input, output, isOpen }: Operation<Input, Output>, model: Model<State, Input, Output>,
+  { input, output, isOpen }: Operation<Input, Output>,
+  model: Model<State, Input, Output>,
 ): boolean {
   const guard = model.guard?.(input, output, isOpen) ?? null;
   return guard !== null && guard.leaves === undefined;

@@ -16,8 +16,12 @@ export function firstValues(history: History<Call, Answer>, model: ValueModel): 
   const found = new Map<string | number, Value>();
   for (const part of partsOf(history, model)) {
     const candidates = candidatesOf(part);
-    const isPossible = (initial: Value): boolean => verdictOf(part, { ...model, initial }, 'linearizable').verdict !== 'violation';
-    found.set(part.key ?? '', candidates.length === 1 ? candidates[0] ?? null : candidates.find(isPossible) ?? candidates[0] ?? null);
+    const isPossible = (initial: Value): boolean =>
+      verdictOf(part, { ...model, initial }, 'linearizable').verdict !== 'violation';
+    found.set(
+      part.key ?? '',
+      candidates.length === 1 ? (candidates[0] ?? null) : (candidates.find(isPossible) ?? candidates[0] ?? null),
+    );
   }
   return found;
 }
@@ -31,7 +35,8 @@ function candidatesOf({ operations, events }: History<Call, Answer>): readonly V
     else if (value !== undefined) written.add(value);
   }
   const unwritten = operations.map(foundBy).find((value) => value !== undefined && !written.has(value));
-  if (unwritten !== undefined) return appended.length === 0 ? [unwritten] : [unwritten, withoutEnds(unwritten, appended)];
+  if (unwritten !== undefined)
+    return appended.length === 0 ? [unwritten] : [unwritten, withoutEnds(unwritten, appended)];
   // The initial value may also have been written again later. Values that were read before the first write
   // are therefore candidates too.
   const firstWrite = events.findIndex((event) => event < 0 && operations[~event]?.input.type !== 'read');
@@ -47,7 +52,11 @@ function withoutEnds(value: Value, ends: readonly string[]): Value {
   if (typeof value !== 'string') return value;
   let rest = value;
   const left = new Set(ends.filter((end) => end !== ''));
-  for (let end = [...left].find((each) => rest.endsWith(each)); end !== undefined; end = [...left].find((each) => rest.endsWith(each))) {
+  for (
+    let end = [...left].find((each) => rest.endsWith(each));
+    end !== undefined;
+    end = [...left].find((each) => rest.endsWith(each))
+  ) {
     rest = rest.slice(0, rest.length - end.length);
     left.delete(end);
   }

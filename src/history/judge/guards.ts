@@ -28,7 +28,8 @@ export interface Knowledge<State> {
 }
 
 export function knowledgeOf<State, Input, Output>(
-  model: Model<State, Input, Output>, operations: readonly Operation<Input, Output>[],
+  model: Model<State, Input, Output>,
+  operations: readonly Operation<Input, Output>[],
   identify: (state: State) => Identity,
 ): Knowledge<State> {
   const guards = operations.map(({ input, output, isOpen }) => model.guard?.(input, output, isOpen) ?? null);
@@ -87,7 +88,10 @@ type Find<State> = (state: State | undefined) => Reached<State> | undefined;
 
 /** Finds all states that can lead to the given ones. Returns null if there are more than `most` ways. */
 function reachBack<State>(
-  asked: readonly State[], waysTo: (state: State) => readonly Way<State>[], identify: (state: State) => Identity, most: number,
+  asked: readonly State[],
+  waysTo: (state: State) => readonly Way<State>[],
+  identify: (state: State) => Identity,
+  most: number,
 ): ReadonlyMap<Identity, Reached<State>> | null {
   const reached = new Map<Identity, Reached<State>>();
   const todo = [...asked];
@@ -107,9 +111,13 @@ function reachBack<State>(
 }
 
 function countOthers<State>(
-  guards: readonly (Guard<State> | null)[], operations: readonly Operation[], initial: State, find: Find<State>,
+  guards: readonly (Guard<State> | null)[],
+  operations: readonly Operation[],
+  initial: State,
+  find: Find<State>,
 ): void {
-  for (const left of [find(initial), ...guards.map((guard) => find(guard?.leaves))]) if (left !== undefined) left.others++;
+  for (const left of [find(initial), ...guards.map((guard) => find(guard?.leaves))])
+    if (left !== undefined) left.others++;
   for (const [i, guard] of guards.entries()) {
     const needed = at(operations, i).isOpen ? undefined : find(guard?.needs);
     if (needed !== undefined) needed.isNeeded = true;
@@ -122,7 +130,7 @@ function outcomesOf<State>(reached: readonly Reached<State>[]): readonly (readon
   for (const { state, ways } of reached) {
     for (const { inputs } of ways) {
       for (const place of inputs) {
-        const others = outcomes[place] ??= [];
+        const others = (outcomes[place] ??= []);
         if (others.at(-1) !== state) others.push(state);
       }
     }
@@ -135,7 +143,9 @@ function outcomesOf<State>(reached: readonly Reached<State>[]): readonly (readon
  * operation on this way gets a guard.
  */
 function forcedGuards<State>(
-  states: readonly Reached<State>[], outcomes: readonly (readonly State[])[], find: Find<State>,
+  states: readonly Reached<State>[],
+  outcomes: readonly (readonly State[])[],
+  find: Find<State>,
 ): readonly Guard<State>[] {
   const forced: Guard<State>[] = [];
   const isPossible = ({ from }: Way<State>): boolean => {

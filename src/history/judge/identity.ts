@@ -31,23 +31,30 @@ export function identityOf<State, Input, Output>(state: State, model: Model<Stat
  */
 export function canonicalText(value: unknown): string {
   switch (typeof value) {
-    case 'string': return JSON.stringify(value);
-    case 'bigint': return `${value}n`;
-    case 'number': return Object.is(value, -0) ? '0' : String(value);
+    case 'string':
+      return JSON.stringify(value);
+    case 'bigint':
+      return `${value}n`;
+    case 'number':
+      return Object.is(value, -0) ? '0' : String(value);
     case 'boolean':
-    case 'undefined': return String(value);
+    case 'undefined':
+      return String(value);
     case 'object': {
       if (value === null) return 'null';
       if (Array.isArray(value)) return `[${value.map(canonicalText).join()}]`;
       const prototype: unknown = Object.getPrototypeOf(value);
-      assert(prototype === Object.prototype || prototype === null,
-        'objects of a class are told apart by Model.identifyState and identifyOperation alone');
+      assert(
+        prototype === Object.prototype || prototype === null,
+        'objects of a class are told apart by Model.identifyState and identifyOperation alone',
+      );
       const members: readonly [string, unknown][] = Object.entries(value);
       const sorted = members.toSorted(([a], [b]) => (a < b ? -1 : 1));
       return `{${sorted.map(([name, member]) => `${JSON.stringify(name)}:${canonicalText(member)}`).join()}}`;
     }
     case 'function':
     case 'symbol':
-    default: throw new TypeError(`a model's states and operations can't hold a ${typeof value}`);
+    default:
+      throw new TypeError(`a model's states and operations can't hold a ${typeof value}`);
   }
 }

@@ -21,7 +21,9 @@ export const DEFAULT_BOUNDS: Bounds = { steps: 200_000_000, bytes: 512 * 1024 * 
 const PART_FOR_EXPLAINING = 10;
 
 export function judge<State, Input, Output>(
-  history: History<Input, Output>, model: Model<State, Input, Output>, level: Level,
+  history: History<Input, Output>,
+  model: Model<State, Input, Output>,
+  level: Level,
   bounds: Bounds = DEFAULT_BOUNDS,
 ): Judgement<Input, Output> {
   return explained(answer(questionsOf(history, model, level), bounds), bounds);
@@ -29,7 +31,9 @@ export function judge<State, Input, Output>(
 
 /** Judges a history as linearizable, except that some reads may return old values. */
 export function judgeClients<State, Input, Output>(
-  history: History<Input, Output>, freshness: readonly Freshness[], model: Model<State, Input, Output>,
+  history: History<Input, Output>,
+  freshness: readonly Freshness[],
+  model: Model<State, Input, Output>,
   bounds: Bounds = DEFAULT_BOUNDS,
 ): Judgement<Input, Output> {
   return explained(answer(questionsOfClients(history, freshness, model), bounds), bounds);
@@ -37,7 +41,9 @@ export function judgeClients<State, Input, Output>(
 
 /** The same as `judge`, but without the counterexample, which takes longer than the verdict. */
 export function verdictOf<State, Input, Output>(
-  history: History<Input, Output>, model: Model<State, Input, Output>, level: Level,
+  history: History<Input, Output>,
+  model: Model<State, Input, Output>,
+  level: Level,
   bounds: Bounds = DEFAULT_BOUNDS,
 ): Pick<Judgement, 'verdict' | 'unknown' | 'steps'> {
   return answer(questionsOf(history, model, level), bounds);
@@ -51,9 +57,7 @@ interface Answered<Input, Output> {
   readonly violated: { readonly question: Question<Input, Output>; readonly suspects: Decision['suspects'] } | null;
 }
 
-function answer<Input, Output>(
-  questions: readonly Question<Input, Output>[], bounds: Bounds,
-): Answered<Input, Output> {
+function answer<Input, Output>(questions: readonly Question<Input, Output>[], bounds: Bounds): Answered<Input, Output> {
   let steps = 0;
   let unknown: string | null = null;
   // Starts with short histories, because a long one may use up all steps.
@@ -69,14 +73,24 @@ function answer<Input, Output>(
 }
 
 function reasonOf(reason: 'steps' | 'memory', { steps, bytes }: Bounds): string {
-  return reason === 'steps' ? `no verdict within ${steps} ${steps === 1 ? 'step' : 'steps'}` : `no verdict within ${bytes / (1024 * 1024)} MB of memory`;
+  return reason === 'steps'
+    ? `no verdict within ${steps} ${steps === 1 ? 'step' : 'steps'}`
+    : `no verdict within ${bytes / (1024 * 1024)} MB of memory`;
 }
 
 function explained<Input, Output>(
-  { verdict, steps, unknown, violated }: Answered<Input, Output>, bounds: Bounds,
+  { verdict, steps, unknown, violated }: Answered<Input, Output>,
+  bounds: Bounds,
 ): Judgement<Input, Output> {
   if (violated === null) return { verdict, unknown, counterexample: null, steps };
-  const { question: { key, history: { operations, events }, decide }, suspects } = violated;
+  const {
+    question: {
+      key,
+      history: { operations, events },
+      decide,
+    },
+    suspects,
+  } = violated;
   const decideOn = (strict: readonly number[], left: Bounds): Decision => {
     const doubted = new Array<boolean>(operations.length).fill(true);
     for (const number of strict) doubted[number] = false;
@@ -86,7 +100,9 @@ function explained<Input, Output>(
   const left = { ...bounds, steps: Math.ceil(bounds.steps / PART_FOR_EXPLAINING) };
   const window = minimize(answered, suspects, decideOn, left);
   const counterexample = {
-    key, isMinimal: window.isMinimal, operations: window.operations.map((number) => at(operations, number)),
+    key,
+    isMinimal: window.isMinimal,
+    operations: window.operations.map((number) => at(operations, number)),
   };
   return { verdict, unknown, counterexample, steps: steps + window.steps };
 }

@@ -2,7 +2,13 @@
 import type { Operation } from './history.ts';
 
 export const LEVELS = [
-  'linearizable', 'sequential', 'session', 'monotonic-reads', 'monotonic-writes', 'read-your-writes', 'writes-follow-reads',
+  'linearizable',
+  'sequential',
+  'session',
+  'monotonic-reads',
+  'monotonic-writes',
+  'read-your-writes',
+  'writes-follow-reads',
   'eventual',
 ] as const;
 export type Level = (typeof LEVELS)[number];

@@ -12,7 +12,8 @@ import { type Model, modelOfKey } from './model.ts';
 
 /** Compiles operations on all keys into one machine. The model does not have to support keys. */
 export function compileWhole<State, Input, Output>(
-  model: Model<State, Input, Output>, operations: readonly Operation<Input, Output>[],
+  model: Model<State, Input, Output>,
+  operations: readonly Operation<Input, Output>[],
 ): Compiled {
   if (model.keyOf === undefined) return compile(model, operations);
   const keyOf = (operation: Operation<Input, Output>): string | number => model.keyOf?.(operation.input) ?? '';
@@ -37,7 +38,13 @@ export function compileWhole<State, Input, Output>(
       return keyed.keys.push(key) - 1;
     });
   });
-  return { machine: keyedMachine(compiled.map(({ machine }) => machine), keyed), kinds: numbers };
+  return {
+    machine: keyedMachine(
+      compiled.map(({ machine }) => machine),
+      keyed,
+    ),
+    kinds: numbers,
+  };
 }
 
 /** The key that each kind of operation concerns, and its number in the machine of this key. */
@@ -48,8 +55,16 @@ interface KeyedKinds {
 
 /** There are no guards, because a guard refers to the state of a single key. */
 const NO_GUARDS = {
-  guardedStates: 0, junk: NONE, avoidsAny: true, isAvoided: () => true, isGuarded: () => false, isWrite: () => false,
-  outcomes: () => null, needs: () => NONE, avoids: () => NONE, leaves: () => NONE,
+  guardedStates: 0,
+  junk: NONE,
+  avoidsAny: true,
+  isAvoided: () => true,
+  isGuarded: () => false,
+  isWrite: () => false,
+  outcomes: () => null,
+  needs: () => NONE,
+  avoids: () => NONE,
+  leaves: () => NONE,
 };
 
 function keyedMachine(machines: readonly Machine[], { keys, kinds }: KeyedKinds): Machine {
@@ -76,7 +91,9 @@ function keyedMachine(machines: readonly Machine[], { keys, kinds }: KeyedKinds)
   return {
     ...NO_GUARDS,
     initial: 0,
-    get bytes() { return machines.reduce((sum, { bytes }) => sum + bytes, ownBytes); },
+    get bytes() {
+      return machines.reduce((sum, { bytes }) => sum + bytes, ownBytes);
+    },
     step(state, kind) {
       const key = at(keys, kind);
       const before = int(at(states, state), key);

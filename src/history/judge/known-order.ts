@@ -38,7 +38,10 @@ interface Step {
  * that was answered, or null if that operation has failed.
  */
 export function isExplained(
-  operations: readonly OrderedOperation[], moreEffects: readonly (number | null)[], effects: readonly Effect[], model: ValueModel,
+  operations: readonly OrderedOperation[],
+  moreEffects: readonly (number | null)[],
+  effects: readonly Effect[],
+  model: ValueModel,
 ): boolean {
   const steps = stepsOf(operations, moreEffects, effects);
   if (steps === null) return false;
@@ -59,7 +62,9 @@ export function isExplained(
 
 /** The effects in the order of the log. Reads that are not in the log come after the entry from which they read. */
 function stepsOf(
-  operations: readonly OrderedOperation[], moreEffects: readonly (number | null)[], effects: readonly Effect[],
+  operations: readonly OrderedOperation[],
+  moreEffects: readonly (number | null)[],
+  effects: readonly Effect[],
 ): readonly Step[] | null {
   const left = moreEffects.slice();
   const isInLog = operations.map(() => false);

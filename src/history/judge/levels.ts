@@ -29,19 +29,30 @@ export function isAcrossKeys(level: Level): boolean {
  * as they were recorded, with the same indexes. The level `eventual` needs it to find the final reads.
  */
 export function constraintsOf<State, Input, Output>(
-  level: Level, part: History<Input, Output>, model: Model<State, Input, Output>,
+  level: Level,
+  part: History<Input, Output>,
+  model: Model<State, Input, Output>,
   recorded: History<Input, Output> = part,
 ): Ordering {
   const roles = part.operations.map((operation) => roleOf(operation, model));
   switch (level) {
-    case 'linearizable': return inRealTime(part, roles);
-    case 'sequential': case 'session': return inProgramOrder(part, roles, matters, matters);
-    case 'monotonic-reads': return inProgramOrder(part, roles, reads, reads);
-    case 'monotonic-writes': return inProgramOrder(part, roles, writes, writes);
-    case 'read-your-writes': return inProgramOrder(part, roles, writes, reads);
-    case 'writes-follow-reads': return inProgramOrder(part, roles, reads, writes);
-    case 'eventual': return inTheEnd(part, roles, endOf(recorded, model));
-    default: return unreachable(level);
+    case 'linearizable':
+      return inRealTime(part, roles);
+    case 'sequential':
+    case 'session':
+      return inProgramOrder(part, roles, matters, matters);
+    case 'monotonic-reads':
+      return inProgramOrder(part, roles, reads, reads);
+    case 'monotonic-writes':
+      return inProgramOrder(part, roles, writes, writes);
+    case 'read-your-writes':
+      return inProgramOrder(part, roles, writes, reads);
+    case 'writes-follow-reads':
+      return inProgramOrder(part, roles, reads, writes);
+    case 'eventual':
+      return inTheEnd(part, roles, endOf(recorded, model));
+    default:
+      return unreachable(level);
   }
 }
 
@@ -62,7 +73,8 @@ const matters = (role: Role) => role.reads || role.writes;
  * null.
  */
 function roleOf<State, Input, Output>(
-  { input, output, isOpen }: Operation<Input, Output>, model: Model<State, Input, Output>,
+  { input, output, isOpen }: Operation<Input, Output>,
+  model: Model<State, Input, Output>,
 ): Role {
   const guard = model.guard?.(input, output, isOpen) ?? null;
   if (guard === null) return { reads: !isOpen && output !== null, writes: true };
@@ -87,7 +99,10 @@ function inRealTime(part: History, roles: readonly Role[]): Ordering {
  * `isEarlier` and the later one matches `isLater`.
  */
 function inProgramOrder(
-  part: History, roles: readonly Role[], isEarlier: (role: Role) => boolean, isLater: (role: Role) => boolean,
+  part: History,
+  roles: readonly Role[],
+  isEarlier: (role: Role) => boolean,
+  isLater: (role: Role) => boolean,
 ): Ordering {
   const kept = numbersOf(roles, matters);
   const processes = new Map<number, number>();
@@ -132,7 +147,9 @@ function inTheEnd(part: History, roles: readonly Role[], { isWrite, isFinalRead 
 }
 
 const NOTHING_TO_ORDER: Ordering = {
-  kept: [], constraints: { events: [], precedence: null }, precedence: { lines: [], behind: [] },
+  kept: [],
+  constraints: { events: [], precedence: null },
+  precedence: { lines: [], behind: [] },
 };
 
 function endOf<State, Input, Output>(part: History<Input, Output>, model: Model<State, Input, Output>): End {

@@ -50,7 +50,8 @@ export interface Model<State = unknown, Input = unknown, Output = unknown> {
 
 /** Returns the model of a single key. `key` is null if the model has no keys. */
 export function modelOfKey<State, Input, Output>(
-  model: Model<State, Input, Output>, key: string | number | null,
+  model: Model<State, Input, Output>,
+  key: string | number | null,
 ): Model<State, Input, Output> {
   return key === null || model.initialOf === undefined ? model : { ...model, initial: model.initialOf(key) };
 }

@@ -53,23 +53,34 @@ export const CALLS: { readonly [name in ModelName]: readonly Call['type'][] } = 
 /** `initial` is the initial value of the register, or of each key. */
 export function valueModel(name: ModelName, initial: Value): ValueModel {
   return {
-    name, initial, step, guard, ways, describe, identifyOperation,
+    name,
+    initial,
+    step,
+    guard,
+    ways,
+    describe,
+    identifyOperation,
     ...(name === 'kv' ? { keyOf: (call: Call) => call.key } : {}),
   };
 }
 
 function step(state: Value, call: Call, answer: Answer, isOpen: boolean): Value | typeof IMPOSSIBLE {
   switch (call.type) {
-    case 'read': return isOpen || answer === state ? state : IMPOSSIBLE;
-    case 'write': return call.value;
-    case 'append': return appended(state, call.value);
-    case 'delete': return null;
+    case 'read':
+      return isOpen || answer === state ? state : IMPOSSIBLE;
+    case 'write':
+      return call.value;
+    case 'append':
+      return appended(state, call.value);
+    case 'delete':
+      return null;
     case 'cas': {
       const succeeds = call.expected === state;
       if (!isOpen && answer !== succeeds) return IMPOSSIBLE;
       return succeeds ? call.value : state;
     }
-    default: return unreachable(call);
+    default:
+      return unreachable(call);
   }
 }
 
@@ -79,13 +90,19 @@ function appended(state: Value, value: Value): string {
 
 function guard(call: Call, answer: Answer, isOpen: boolean): Guard<Value> | null {
   switch (call.type) {
-    case 'read': return isOpen ? {} : { needs: answer };
-    case 'write': return { leaves: call.value };
-    case 'delete': return { leaves: null };
-    case 'append': return null;
+    case 'read':
+      return isOpen ? {} : { needs: answer };
+    case 'write':
+      return { leaves: call.value };
+    case 'delete':
+      return { leaves: null };
+    case 'append':
+      return null;
     // If the answer is unknown, only success matters, because a failed compare-and-set has no effect.
-    case 'cas': return isOpen || answer === true ? { needs: call.expected, leaves: call.value } : { avoids: call.expected };
-    default: return unreachable(call);
+    case 'cas':
+      return isOpen || answer === true ? { needs: call.expected, leaves: call.value } : { avoids: call.expected };
+    default:
+      return unreachable(call);
   }
 }
 
@@ -133,15 +150,20 @@ function identifyOperation(call: Call, answer: Answer, isOpen: boolean): string 
 function describe(call: Call, answer: Answer, isOpen: boolean): string {
   const of = call.key === '' ? '' : ` ${call.key}`;
   switch (call.type) {
-    case 'read': return isOpen ? `read${of}` : `read${of} -> ${shown(answer)}`;
-    case 'write': return `write${of} ${shown(call.value)}`;
-    case 'append': return `append${of} ${shown(call.value)}`;
-    case 'delete': return `delete${of}`;
+    case 'read':
+      return isOpen ? `read${of}` : `read${of} -> ${shown(answer)}`;
+    case 'write':
+      return `write${of} ${shown(call.value)}`;
+    case 'append':
+      return `append${of} ${shown(call.value)}`;
+    case 'delete':
+      return `delete${of}`;
     case 'cas': {
       const asked = `cas${of} ${shown(call.expected)} to ${shown(call.value)}`;
       return isOpen ? asked : `${asked} -> ${answer === true ? 'done' : 'failed'}`;
     }
-    default: return unreachable(call);
+    default:
+      return unreachable(call);
   }
 }
 

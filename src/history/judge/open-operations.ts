@@ -86,9 +86,7 @@ export class OpenOperations {
   }
 }
 
-function useful(
-  open: readonly number[], machine: Machine, kinds: Ints, isOpen: readonly boolean[],
-): readonly number[] {
+function useful(open: readonly number[], machine: Machine, kinds: Ints, isOpen: readonly boolean[]): readonly number[] {
   const wanted = wantedStates(machine, kinds, isOpen);
   return open.filter((operation) => {
     const kind = int(kinds, operation);
@@ -100,9 +98,7 @@ function useful(
  * Returns the states that an answered operation needs, directly or through open operations. Returns null if
  * every state may be needed.
  */
-function wantedStates(
-  machine: Machine, kinds: Ints, isOpen: readonly boolean[],
-): ReadonlySet<number> | null {
+function wantedStates(machine: Machine, kinds: Ints, isOpen: readonly boolean[]): ReadonlySet<number> | null {
   const wanted = new Set<number>();
   /** For each state, the states that open operations need in order to leave it. */
   const asks = new Map<number, number[]>();

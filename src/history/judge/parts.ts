@@ -28,7 +28,8 @@ interface Growing<Input, Output> extends History<Input, Output> {
  * must have the same key, and so must the operations that come after them.
  */
 export function partsOf<State, Input, Output>(
-  { operations, events }: History<Input, Output>, model: Model<State, Input, Output>,
+  { operations, events }: History<Input, Output>,
+  model: Model<State, Input, Output>,
   precedence: Precedence | null = null,
 ): readonly Part<Input, Output>[] {
   if (model.keyOf === undefined) return [{ key: null, operations, events, precedence }];
@@ -48,13 +49,13 @@ export function partsOf<State, Input, Output>(
       present(homes[~event], 'an answer comes after its call').events.push(~at(places, ~event));
     }
   }
-  return [...parts.values()].map(({ numbers, ...part }) =>
-    ({ ...part, precedence: precedence === null ? null : precedenceIn(precedence, numbers, places) }));
+  return [...parts.values()].map(({ numbers, ...part }) => ({
+    ...part,
+    precedence: precedence === null ? null : precedenceIn(precedence, numbers, places),
+  }));
 }
 
-function precedenceIn(
-  { lines, behind }: Precedence, numbers: readonly number[], places: Ints,
-): Precedence {
+function precedenceIn({ lines, behind }: Precedence, numbers: readonly number[], places: Ints): Precedence {
   const taken = new Map<number, number>();
   const near: number[][] = [];
   const prefixes = numbers.map((number): Prefix => {

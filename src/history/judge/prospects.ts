@@ -45,7 +45,11 @@ export class Prospects {
 
   /** Whether `state` is still needed, but can never occur again after it is left. */
   isLost(state: number): boolean {
-    return this.unguarded === 0 && state < this.readers.length && int(this.readers, state) > 0
-      && int(this.makers, state) === 0;
+    return (
+      this.unguarded === 0 &&
+      state < this.readers.length &&
+      int(this.readers, state) > 0 &&
+      int(this.makers, state) === 0
+    );
   }
 }

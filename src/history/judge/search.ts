@@ -165,7 +165,11 @@ class Search {
 
   /** Places a candidate next, if this is possible and if the candidate belongs to the current phase. */
   private puts(junction: Junction, candidate: number): boolean {
-    const { course, machine, problem: { kinds } } = this;
+    const {
+      course,
+      machine,
+      problem: { kinds },
+    } = this;
     const { phase, before, state } = junction;
     const operation = isGroupPhase(phase) ? at(at(course.open.members, candidate), 0) : candidate;
     const kind = int(kinds, operation);

@@ -90,7 +90,7 @@ export class Sources {
   }
 
   private findWitnesses(operations: readonly Operation[]): (number | null)[] {
-    const witnesses = operations.map(({ isOpen }, number) => isOpen ? null : number);
+    const witnesses = operations.map(({ isOpen }, number) => (isOpen ? null : number));
     const reached = [...operations.keys()].filter((number) => at(witnesses, number) !== null);
     for (const number of reached) {
       const source = this.sourceOf(number);
@@ -128,7 +128,8 @@ export class Sources {
 
 /** Returns null if an operation has no guard. */
 export function effectsOf<S, Input, Output>(
-  operations: readonly Operation<Input, Output>[], model: Model<S, Input, Output>,
+  operations: readonly Operation<Input, Output>[],
+  model: Model<S, Input, Output>,
 ): Effect[] | null {
   const effects: Effect[] = [];
   for (const { input, output, isOpen } of operations) {
@@ -144,7 +145,9 @@ export function effectsOf<S, Input, Output>(
  * compare-and-set that failed might have succeeded.
  */
 export function possibleSourcesOf<S, Input, Output>(
-  states: ReadonlySet<State>, operations: readonly Operation<Input, Output>[], model: Model<S, Input, Output>,
+  states: ReadonlySet<State>,
+  operations: readonly Operation<Input, Output>[],
+  model: Model<S, Input, Output>,
 ): number[] {
   return [...operations.keys()].filter((number) => {
     const { input, output, isOpen } = at(operations, number);
@@ -158,11 +161,14 @@ export function possibleSourcesOf<S, Input, Output>(
 }
 
 function effectOf<S, Input, Output>(
-  input: Input, output: Output | null, isOpen: boolean, model: Model<S, Input, Output | null>,
+  input: Input,
+  output: Output | null,
+  isOpen: boolean,
+  model: Model<S, Input, Output | null>,
 ): Effect | null {
   const guard = model.guard?.(input, output, isOpen) ?? null;
   if (guard === null) return null;
-  const identified = (state: S | undefined) => state === undefined ? undefined : identityOf(state, model);
+  const identified = (state: S | undefined) => (state === undefined ? undefined : identityOf(state, model));
   const [needs, leaves] = [identified(guard.needs), identified(guard.leaves)];
   return { needs, avoids: identified(guard.avoids), leaves: leaves === needs ? undefined : leaves };
 }

@@ -40,7 +40,9 @@ const START = -1;
 
 /** Each line of the resulting precedence contains operations on a single key. */
 export function withStaleReads<Input, Output>(
-  { operations, events }: History<Input, Output>, freshness: readonly Freshness[], keyOf: (input: Input) => string | number,
+  { operations, events }: History<Input, Output>,
+  freshness: readonly Freshness[],
+  keyOf: (input: Input) => string | number,
 ): Constraints {
   if (freshness.every((promise) => promise === 'fresh')) return { events, precedence: null };
   /** For each operation, the position from which on it can be placed. */
@@ -55,7 +57,7 @@ export function withStaleReads<Input, Output>(
     const promise = at(freshness, operation);
     const { process, input } = at(operations, operation);
     const known = promise === 'known' ? clients.get(process) : undefined;
-    const from = promise === 'fresh' ? position : known?.earliest ?? START;
+    const from = promise === 'fresh' ? position : (known?.earliest ?? START);
     earliest[operation] = from;
     if (promise === 'fresh') return;
     const line = known?.lines.get(keyOf(input));
@@ -68,7 +70,10 @@ export function withStaleReads<Input, Output>(
     if (isOpen) return;
     const known = getOrAdd(clients, process, () => ({ lines: new Map<string | number, number>(), earliest: START }));
     known.earliest = Math.max(known.earliest, at(earliest, operation));
-    at(lines, getOrAdd(known.lines, keyOf(input), () => lines.push([]) - 1)).push(operation);
+    at(
+      lines,
+      getOrAdd(known.lines, keyOf(input), () => lines.push([]) - 1),
+    ).push(operation);
   };
 
   for (const [position, event] of events.entries()) {
@@ -76,7 +81,9 @@ export function withStaleReads<Input, Output>(
     else call(event, position);
   }
   const isMoved = (event: number): boolean => event >= 0 && at(freshness, event) !== 'fresh';
-  const moved = events.flatMap((event, position) =>
-    [...isMoved(event) ? [] : [event], ...movedTo.get(position) ?? []]);
-  return { events: [...movedTo.get(START) ?? [], ...moved], precedence: { lines, behind } };
+  const moved = events.flatMap((event, position) => [
+    ...(isMoved(event) ? [] : [event]),
+    ...(movedTo.get(position) ?? []),
+  ]);
+  return { events: [...(movedTo.get(START) ?? []), ...moved], precedence: { lines, behind } };
 }

@@ -21,7 +21,10 @@ export function unwrittenReads({ operations }: History<Call, Answer>, model: Val
   const keys = new Map<string, { readonly writes: Map<Value, Operation<Call, Answer>>; hasAppends: boolean }>();
   for (const operation of operations) {
     const { input } = operation;
-    const key = getOrAdd(keys, input.key, () => ({ writes: new Map<Value, Operation<Call, Answer>>(), hasAppends: false }));
+    const key = getOrAdd(keys, input.key, () => ({
+      writes: new Map<Value, Operation<Call, Answer>>(),
+      hasAppends: false,
+    }));
     const written = writtenBy(input);
     if (input.type === 'append') key.hasAppends = true;
     else if (written !== undefined) key.writes.set(written, operation);
@@ -38,7 +41,10 @@ export function unwrittenReads({ operations }: History<Call, Answer>, model: Val
     const name = JSON.stringify([input.key, value]);
     if (known.has(name)) continue;
     known.add(name);
-    const lookalike = [...key.writes].find(([written]) => written !== null && value !== null && String(written) === String(value))?.[1] ?? null;
+    const lookalike =
+      [...key.writes].find(
+        ([written]) => written !== null && value !== null && String(written) === String(value),
+      )?.[1] ?? null;
     found.push({ operation, key: input.key, value, lookalike });
   }
   return found;

@@ -9,7 +9,10 @@ import type { Machine } from './request.ts';
 
 const Text = z.string().default('');
 const Whole = z.number().default(0);
-const Stored = z.looseObject({ Value: Text, Hash: Whole }).transform(({ Value, Hash }) => (Hash === 0 ? Value : `#${Hash}`)).default('');
+const Stored = z
+  .looseObject({ Value: Text, Hash: Whole })
+  .transform(({ Value, Hash }) => (Hash === 0 ? Value : `#${Hash}`))
+  .default('');
 const RangeOptions = z.looseObject({ Start: Text, End: Text, Limit: Whole, Revision: Whole });
 const Step = z.looseObject({
   Type: z.string(),
@@ -17,14 +20,20 @@ const Step = z.looseObject({
   Put: z.looseObject({ Key: Text, Value: Stored, LeaseID: Whole }).nullish(),
   Delete: z.looseObject({ Key: Text }).nullish(),
 });
-const Steps = z.array(Step).nullish().transform((steps) => steps ?? []);
+const Steps = z
+  .array(Step)
+  .nullish()
+  .transform((steps) => steps ?? []);
 const EtcdRequest = z.looseObject({
   Type: z.enum(['range', 'txn', 'leaseGrant', 'leaseRevoke', 'defragment', 'compact']),
   Range: RangeOptions.nullish(),
-  Txn: z.looseObject({
-    Conditions: z.array(z.looseObject({ Key: Text, ExpectedRevision: Whole, ExpectedVersion: Whole })).nullish(),
-    OperationsOnSuccess: Steps, OperationsOnFailure: Steps,
-  }).nullish(),
+  Txn: z
+    .looseObject({
+      Conditions: z.array(z.looseObject({ Key: Text, ExpectedRevision: Whole, ExpectedVersion: Whole })).nullish(),
+      OperationsOnSuccess: Steps,
+      OperationsOnFailure: Steps,
+    })
+    .nullish(),
   LeaseGrant: z.looseObject({ LeaseID: Whole }).nullish(),
   LeaseRevoke: z.looseObject({ LeaseID: Whole }).nullish(),
 });
@@ -32,7 +41,12 @@ type EtcdRequest = z.infer<typeof EtcdRequest>;
 
 const Pairs = z.array(z.looseObject({ Key: Text, Value: Stored, ModRevision: Whole })).nullish();
 const EtcdResponse = z.looseObject({
-  Txn: z.looseObject({ Failure: z.boolean().default(false), Results: z.array(z.looseObject({ KVs: Pairs, Deleted: Whole })).nullish() }).nullish(),
+  Txn: z
+    .looseObject({
+      Failure: z.boolean().default(false),
+      Results: z.array(z.looseObject({ KVs: Pairs, Deleted: Whole })).nullish(),
+    })
+    .nullish(),
   Range: z.looseObject({ KVs: Pairs }).nullish(),
   Revision: Whole,
 });
@@ -67,31 +81,44 @@ export const etcd: Machine<Store> = {
     const executed = execute(store, request);
     return isOpen || fits(executed, request, output) ? executed.store : IMPOSSIBLE;
   },
-  identifyState: ({ revision, entries, leases }) => canonicalText([revision, [...entries].sort(([a], [b]) => (a < b ? -1 : 1)), leases]),
+  identifyState: ({ revision, entries, leases }) =>
+    canonicalText([revision, [...entries].sort(([a], [b]) => (a < b ? -1 : 1)), leases]),
   describe({ value }, output, isOpen) {
     const result = EtcdResponse.safeParse(output);
     const request = describeRequest(EtcdRequest.parse(value));
     if (isOpen || !result.success) return request;
     const { Txn: txn, Range: range, Revision: revision } = result.data;
-    const pairs = [range, ...txn?.Results ?? []].flatMap((each) => each?.KVs ?? []).map(({ Key, Value }) => `${Key} = ${JSON.stringify(Value)}`);
+    const pairs = [range, ...(txn?.Results ?? [])]
+      .flatMap((each) => each?.KVs ?? [])
+      .map(({ Key, Value }) => `${Key} = ${JSON.stringify(Value)}`);
     return `${request} -> ${[...pairs, ...(txn?.Failure === true ? ['condition failed'] : []), `revision ${revision}`].join(', ')}`;
   },
 };
 
 /** Returns what is wrong with a request or its response, or null if both are valid. */
 export function etcdMistake(value: unknown, output: unknown): string | null {
-  const issue = EtcdRequest.safeParse(value).error?.issues[0] ?? EtcdResponse.nullable().safeParse(output).error?.issues[0];
+  const issue =
+    EtcdRequest.safeParse(value).error?.issues[0] ?? EtcdResponse.nullable().safeParse(output).error?.issues[0];
   return issue === undefined ? null : `${issue.path.join('.')}: ${issue.message}`;
 }
 
 function execute(store: Store, request: EtcdRequest): Executed {
   const nothing = { store, failure: false, results: [] };
   switch (request.Type) {
-    case 'range': return { ...nothing, results: [readRange(store.entries, request.Range)] };
-    case 'leaseGrant': return { ...nothing, store: { ...store, leases: [...store.leases, request.LeaseGrant?.LeaseID ?? 0].sort((a, b) => a - b) } };
-    case 'leaseRevoke': return { ...nothing, store: withoutLease(store, request.LeaseRevoke?.LeaseID ?? 0) };
-    case 'txn': return executeSteps(store, request);
-    case 'defragment': case 'compact': return nothing;
+    case 'range':
+      return { ...nothing, results: [readRange(store.entries, request.Range)] };
+    case 'leaseGrant':
+      return {
+        ...nothing,
+        store: { ...store, leases: [...store.leases, request.LeaseGrant?.LeaseID ?? 0].sort((a, b) => a - b) },
+      };
+    case 'leaseRevoke':
+      return { ...nothing, store: withoutLease(store, request.LeaseRevoke?.LeaseID ?? 0) };
+    case 'txn':
+      return executeSteps(store, request);
+    case 'defragment':
+    case 'compact':
+      return nothing;
   }
 }
 
@@ -103,31 +130,41 @@ function executeSteps(store: Store, { Txn: txn }: EtcdRequest): Executed {
   const entries = new Map(store.entries);
   const revision = store.revision + 1;
   let writes = 0;
-  const results = (failure ? txn?.OperationsOnFailure : txn?.OperationsOnSuccess)?.map((step) => {
-    if (step.Put !== undefined && step.Put !== null && step.Type.startsWith('put')) {
-      const { Key, Value, LeaseID } = step.Put;
-      if (LeaseID !== 0 && !store.leases.includes(LeaseID)) return null;
-      entries.set(Key, { value: Value, revision, version: (entries.get(Key)?.version ?? 0) + 1, lease: LeaseID });
-      writes += 1;
-      return null;
-    }
-    if (step.Type.startsWith('range')) return readRange(entries, step.Range);
-    const isDeleted = entries.delete(step.Delete?.Key ?? '');
-    writes += Number(isDeleted);
-    return isDeleted ? 1 : 0;
-  }) ?? [];
+  const results =
+    (failure ? txn?.OperationsOnFailure : txn?.OperationsOnSuccess)?.map((step) => {
+      if (step.Put !== undefined && step.Put !== null && step.Type.startsWith('put')) {
+        const { Key, Value, LeaseID } = step.Put;
+        if (LeaseID !== 0 && !store.leases.includes(LeaseID)) return null;
+        entries.set(Key, { value: Value, revision, version: (entries.get(Key)?.version ?? 0) + 1, lease: LeaseID });
+        writes += 1;
+        return null;
+      }
+      if (step.Type.startsWith('range')) return readRange(entries, step.Range);
+      const isDeleted = entries.delete(step.Delete?.Key ?? '');
+      writes += Number(isDeleted);
+      return isDeleted ? 1 : 0;
+    }) ?? [];
   return { store: writes > 0 ? { ...store, revision, entries } : store, failure, results };
 }
 
 function withoutLease(store: Store, lease: number): Store {
   const entries = new Map([...store.entries].filter(([, entry]) => entry.lease !== lease));
   const isChanged = entries.size < store.entries.size;
-  return { revision: store.revision + Number(isChanged), entries, leases: store.leases.filter((each) => each !== lease) };
+  return {
+    revision: store.revision + Number(isChanged),
+    entries,
+    leases: store.leases.filter((each) => each !== lease),
+  };
 }
 
-function readRange(entries: ReadonlyMap<string, Entry>, options: EtcdRequest['Range']): readonly (readonly [string, Entry])[] {
+function readRange(
+  entries: ReadonlyMap<string, Entry>,
+  options: EtcdRequest['Range'],
+): readonly (readonly [string, Entry])[] {
   const { Start: start = '', End: end = '', Limit: limit = 0 } = options ?? {};
-  const found = [...entries].filter(([key]) => (end === '' ? key === start : key >= start && key < end)).sort(([a], [b]) => (a < b ? -1 : 1));
+  const found = [...entries]
+    .filter(([key]) => (end === '' ? key === start : key >= start && key < end))
+    .sort(([a], [b]) => (a < b ? -1 : 1));
   return limit > 0 ? found.slice(0, limit) : found;
 }
 
@@ -140,21 +177,32 @@ function fits({ store, failure, results }: Executed, request: EtcdRequest, outpu
   if (response.Revision !== 0 && response.Revision !== store.revision) return false;
   if (response.Txn !== undefined && response.Txn !== null) {
     const { Failure, Results } = response.Txn;
-    return Failure === failure && (Results ?? []).every(({ KVs, Deleted }, place) => {
-      const result = results[place] ?? null;
-      return typeof result === 'number' ? Deleted === result : result === null || samePairs(KVs, result);
-    });
+    return (
+      Failure === failure &&
+      (Results ?? []).every(({ KVs, Deleted }, place) => {
+        const result = results[place] ?? null;
+        return typeof result === 'number' ? Deleted === result : result === null || samePairs(KVs, result);
+      })
+    );
   }
   const [result] = results;
-  return !Array.isArray(result) || response.Range === undefined || response.Range === null || samePairs(response.Range.KVs, result);
+  return (
+    !Array.isArray(result) ||
+    response.Range === undefined ||
+    response.Range === null ||
+    samePairs(response.Range.KVs, result)
+  );
 }
 
 function samePairs(pairs: z.infer<typeof Pairs>, found: readonly (readonly [string, Entry])[]): boolean {
   const given = pairs ?? [];
-  return given.length === found.length && given.every(({ Key, Value, ModRevision }, place) => {
-    const [key, entry] = found[place] ?? ['', undefined];
-    return Key === key && Value === entry?.value && (ModRevision === 0 || ModRevision === entry.revision);
-  });
+  return (
+    given.length === found.length &&
+    given.every(({ Key, Value, ModRevision }, place) => {
+      const [key, entry] = found[place] ?? ['', undefined];
+      return Key === key && Value === entry?.value && (ModRevision === 0 || ModRevision === entry.revision);
+    })
+  );
 }
 
 function describeRequest({ Type, Range, Txn }: EtcdRequest): string {

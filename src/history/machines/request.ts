@@ -24,8 +24,12 @@ export function requestHistory({ operations, events }: Recording): History<Reque
     if (result === 'fail') return null;
     const isOpen = result !== 'ok';
     return {
-      process, input: { f: name, value: asked === undefined ? null : plainOf(asked) }, output: isOpen || told === undefined ? null : plainOf(told),
-      isOpen, call, answer: isOpen ? null : answer,
+      process,
+      input: { f: name, value: asked === undefined ? null : plainOf(asked) },
+      output: isOpen || told === undefined ? null : plainOf(told),
+      isOpen,
+      call,
+      answer: isOpen ? null : answer,
     };
   });
 }
@@ -33,5 +37,7 @@ export function requestHistory({ operations, events }: Recording): History<Reque
 /** Describes an operation, such as `dequeue -> 3`. */
 export function describeRequest({ f, value }: Request, output: unknown, isOpen: boolean): string {
   const asked = value === null ? f : `${f} ${JSON.stringify(value)}`;
-  return isOpen || output === null || JSON.stringify(output) === JSON.stringify(value) ? asked : `${asked} -> ${JSON.stringify(output)}`;
+  return isOpen || output === null || JSON.stringify(output) === JSON.stringify(value)
+    ? asked
+    : `${asked} -> ${JSON.stringify(output)}`;
 }

@@ -40,7 +40,8 @@ function cycleIn(graph: Graph, steps: number): Ordered {
 
 function addReads({ keys }: Facts, edges: Edges): void {
   for (const [key, { writers, reads }] of keys.entries()) {
-    for (const { reader, version } of reads) if (version !== INITIAL) edges.add(at(writers, version), reader, 'wr', key, version, version);
+    for (const { reader, version } of reads)
+      if (version !== INITIAL) edges.add(at(writers, version), reader, 'wr', key, version, version);
   }
 }
 
@@ -98,7 +99,12 @@ function addSeenOrders(facts: Facts, seen: Graph, edges: Edges): void {
 }
 
 function addOrder(
-  edges: Edges, writers: readonly number[], key: number, before: number, after: number, witness: number,
+  edges: Edges,
+  writers: readonly number[],
+  key: number,
+  before: number,
+  after: number,
+  witness: number,
 ): void {
   const from = at(writers, before);
   // No write comes before the initial state. A transaction that read the initial state has therefore missed
@@ -132,7 +138,9 @@ function chainsOf({ history: { transactions }, hasHappened }: Facts): Chained {
 
 function writesByChain(writers: readonly number[], { chains, places }: Chained): readonly ChainWrites[] {
   const byChain = new Map<number, ChainWrites>();
-  const versions = [...writers.keys()].sort((a, b) => int(places, at(writers, a)) - int(places, at(writers, b)) || a - b);
+  const versions = [...writers.keys()].sort(
+    (a, b) => int(places, at(writers, a)) - int(places, at(writers, b)) || a - b,
+  );
   for (const version of versions) {
     const writer = at(writers, version);
     const chain = int(chains, writer);
@@ -143,7 +151,9 @@ function writesByChain(writers: readonly number[], { chains, places }: Chained):
   return [...byChain.values()];
 }
 
-function readsByReader({ keys }: Facts): ReadonlyMap<number, readonly { readonly key: number; readonly version: number }[]> {
+function readsByReader({
+  keys,
+}: Facts): ReadonlyMap<number, readonly { readonly key: number; readonly version: number }[]> {
   const byReader = new Map<number, { readonly key: number; readonly version: number }[]>();
   for (const [key, { reads }] of keys.entries()) {
     for (const { reader, version } of reads) addTo(byReader, reader, { key, version });

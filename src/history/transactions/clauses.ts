@@ -47,7 +47,8 @@ export class Clauses {
      * already found to be impossible.
      */
     const decisions: { readonly length: number; readonly literal: number; readonly isFlipped: boolean }[] = [];
-    let isPossible = this.clauses.every((clause, number) => clause.length !== 1 || this.check(number)) && this.propagate(0);
+    let isPossible =
+      this.clauses.every((clause, number) => clause.length !== 1 || this.check(number)) && this.propagate(0);
     let next = 0;
     for (let tries = 0; tries < MOST_TRIES; tries++) {
       if (isPossible) {

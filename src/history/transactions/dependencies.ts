@@ -18,7 +18,8 @@ export interface Part {
 /** Returns the whole history as a part, without the transactions in `excluded`. */
 export function wholeOf(facts: Facts, excluded: ReadonlySet<number> = new Set()): Part {
   const transactions = [...facts.hasHappened.keys()];
-  if (excluded.size > 0) return partOf(facts, new Set(transactions.filter((transaction) => !excluded.has(transaction))));
+  if (excluded.size > 0)
+    return partOf(facts, new Set(transactions.filter((transaction) => !excluded.has(transaction))));
   return { transactions, numbers: transactions, keys: [...facts.keys.keys()] };
 }
 
@@ -26,7 +27,9 @@ export function partOf({ hasHappened, keys }: Facts, chosen: ReadonlySet<number>
   const transactions = [...chosen].sort((a, b) => a - b);
   const numbers = ints(hasHappened.length, -1);
   for (const [number, transaction] of transactions.entries()) numbers[transaction] = number;
-  const isTouched = ({ writers, reads }: KeyFacts): boolean => writers.some((writer) => chosen.has(writer)) && (writers.length > 1 || reads.some(({ reader }) => chosen.has(reader)));
+  const isTouched = ({ writers, reads }: KeyFacts): boolean =>
+    writers.some((writer) => chosen.has(writer)) &&
+    (writers.length > 1 || reads.some(({ reader }) => chosen.has(reader)));
   return { transactions, numbers, keys: [...keys.keys()].filter((key) => isTouched(at(keys, key))) };
 }
 
@@ -34,18 +37,32 @@ export function partOf({ hasHappened, keys }: Facts, chosen: ReadonlySet<number>
  * Returns the graph of all dependencies between transactions of the part. `orders` contains the versions of
  * each key in their order.
  */
-export function graphOf(facts: Facts, part: Part, orders: readonly (readonly number[])[], rules: LevelRules, assumed: readonly Dependency[]): Graph {
+export function graphOf(
+  facts: Facts,
+  part: Part,
+  orders: readonly (readonly number[])[],
+  rules: LevelRules,
+  assumed: readonly Dependency[],
+): Graph {
   const edges = new Edges();
   const nodes = addTimeOrder(facts, part, rules.order, edges);
   for (const { from, to, type, key, before, after } of assumed) {
     const [one, other] = [int(part.numbers, from), int(part.numbers, to)];
     if (one !== -1 && other !== -1) edges.add(one, other, type, key, before, after);
   }
-  for (const key of part.keys) addVersions(at(facts.keys, key), key, at(orders, key), part.numbers, rules.countsReads, edges);
+  for (const key of part.keys)
+    addVersions(at(facts.keys, key), key, at(orders, key), part.numbers, rules.countsReads, edges);
   return new Graph(part.transactions.length, nodes, edges);
 }
 
-function addVersions({ writers, reads }: KeyFacts, key: number, order: readonly number[], numbers: Ints, countsReads: boolean, edges: Edges): void {
+function addVersions(
+  { writers, reads }: KeyFacts,
+  key: number,
+  order: readonly number[],
+  numbers: Ints,
+  countsReads: boolean,
+  edges: Edges,
+): void {
   // For each version, the next version that a transaction of the part wrote. The last element is for the
   // initial version.
   const next = ints(writers.length + 1, INITIAL);
@@ -66,7 +83,8 @@ function addVersions({ writers, reads }: KeyFacts, key: number, order: readonly 
     const writer = version === INITIAL ? -1 : int(numbers, int(writers, version));
     if (writer !== -1) edges.add(writer, number, 'wr', key, version, version);
     const overwriting = int(next, version === INITIAL ? writers.length : version);
-    if (overwriting !== INITIAL) edges.add(number, int(numbers, int(writers, overwriting)), 'rw', key, version, overwriting);
+    if (overwriting !== INITIAL)
+      edges.add(number, int(numbers, int(writers, overwriting)), 'rw', key, version, overwriting);
   }
 }
 
@@ -74,7 +92,12 @@ function addVersions({ writers, reads }: KeyFacts, key: number, order: readonly 
  * Adds the dependencies that follow from processes or from real time. A transaction without an answer does
  * not come before any other. Returns the number of nodes.
  */
-export function addTimeOrder({ history: { transactions, events }, hasHappened }: Facts, { numbers, transactions: { length } }: Part, order: LevelRules['order'], edges: Edges): number {
+export function addTimeOrder(
+  { history: { transactions, events }, hasHappened }: Facts,
+  { numbers, transactions: { length } }: Part,
+  order: LevelRules['order'],
+  edges: Edges,
+): number {
   if (order === 'process') {
     const last = new Map<number, number>();
     for (const [transaction, { process, outcome }] of transactions.entries()) {
@@ -127,7 +150,11 @@ export function shortened(cycle: readonly Dependency[], transactions: number): r
     if (joined === null) steps.push(edge);
     else steps[steps.length - 1] = joined;
   }
-  for (let last = steps.at(-1), first = steps[0]; steps.length > 2 && last !== undefined && first !== undefined; last = steps.at(-1), first = steps[0]) {
+  for (
+    let last = steps.at(-1), first = steps[0];
+    steps.length > 2 && last !== undefined && first !== undefined;
+    last = steps.at(-1), first = steps[0]
+  ) {
     const joined = joinedSteps(last, first, transactions);
     if (joined === null) break;
     steps = [joined, ...steps.slice(1, -1)];
@@ -137,6 +164,9 @@ export function shortened(cycle: readonly Dependency[], transactions: number): r
 
 function joinedSteps(one: Dependency, next: Dependency, transactions: number): Dependency | null {
   if (one.to >= transactions) return { ...one, to: next.to };
-  const isOverwritten = next.type === 'ww' && one.type !== 'wr' && one.key === next.key && one.key !== -1 && one.after === next.before;
-  return isOverwritten && one.witness === -1 && next.witness === -1 && one.from !== next.to ? { ...one, to: next.to, after: next.after } : null;
+  const isOverwritten =
+    next.type === 'ww' && one.type !== 'wr' && one.key === next.key && one.key !== -1 && one.after === next.before;
+  return isOverwritten && one.witness === -1 && next.witness === -1 && one.from !== next.to
+    ? { ...one, to: next.to, after: next.after }
+    : null;
 }

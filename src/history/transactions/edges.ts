@@ -65,8 +65,13 @@ export class Edges {
 
   at(edge: number): Dependency {
     return {
-      from: int(this.sources, edge), to: int(this.targets, edge), type: at(DEPENDENCY_TYPES, int(this.types, edge)),
-      key: int(this.keys, edge), before: int(this.befores, edge), after: int(this.afters, edge), witness: this.witnesses.get(edge) ?? -1,
+      from: int(this.sources, edge),
+      to: int(this.targets, edge),
+      type: at(DEPENDENCY_TYPES, int(this.types, edge)),
+      key: int(this.keys, edge),
+      before: int(this.befores, edge),
+      after: int(this.afters, edge),
+      witness: this.witnesses.get(edge) ?? -1,
     };
   }
 }

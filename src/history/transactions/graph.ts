@@ -66,7 +66,8 @@ export class Graph {
 
   targetsOf(node: number, visit: (target: number) => void): void {
     const end = int(this.first, node + 1);
-    for (let place = int(this.first, node); place < end; place++) visit(int(this.edges.targets, int(this.order, place)));
+    for (let place = int(this.first, node); place < end; place++)
+      visit(int(this.edges.targets, int(this.order, place)));
   }
 
   /**
@@ -161,7 +162,9 @@ const MOST_CYCLES = 200;
  * steps are used up and no cycle was found.
  */
 function cycleSearch(
-  graph: Graph, form: Form, mostSteps: number,
+  graph: Graph,
+  form: Form,
+  mostSteps: number,
 ): (knot: readonly number[]) => readonly (readonly Dependency[])[] | null {
   const { first, order, edges, transactions, nodes } = graph;
   let steps = mostSteps;

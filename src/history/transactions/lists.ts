@@ -4,7 +4,14 @@
  */
 import { at } from '../../base/assert.ts';
 import { getOrAdd } from '../../base/maps.ts';
-import { listText, lookalikeText, type Token, tokenText, type Transaction, type TransactionHistory } from './transaction.ts';
+import {
+  listText,
+  lookalikeText,
+  type Token,
+  tokenText,
+  type Transaction,
+  type TransactionHistory,
+} from './transaction.ts';
 import { Anomalies, INITIAL, type KeyFacts, type Observed, type Read } from './transaction-facts.ts';
 import { collectWrites, NO_WRITES, type Write, type Writes } from './writes.ts';
 
@@ -63,7 +70,12 @@ class Observer {
         const list = getOrAdd(this.lists, key, () => listOf(NO_WRITES));
         if (known === undefined) list.outer.push({ reader, seen });
         else if (!endsWith(seen, known.items, known.isWhole)) {
-          this.anomalies.add('internal', [reader], (name) => `${name(reader)} read ${listText(seen)} from ${tokenText(key)}, where its own steps had left ${known.isWhole ? '' : 'a list that ends with '}${listText(known.items)}`);
+          this.anomalies.add(
+            'internal',
+            [reader],
+            (name) =>
+              `${name(reader)} read ${listText(seen)} from ${tokenText(key)}, where its own steps had left ${known.isWhole ? '' : 'a list that ends with '}${listText(known.items)}`,
+          );
         }
         this.checkFuture(accesses.slice(place + 1), key, seen, reader);
         this.addRead(list, key, seen, reader);
@@ -76,7 +88,12 @@ class Observer {
     const last = seen.at(-1);
     if (last === undefined) return;
     const isOwn = later.some((access) => access.type === 'write' && access.key === key && access.value === last);
-    if (isOwn) this.anomalies.add('future-read', [reader], (name) => `${name(reader)} read ${tokenText(last)} from ${tokenText(key)} before it appended it`);
+    if (isOwn)
+      this.anomalies.add(
+        'future-read',
+        [reader],
+        (name) => `${name(reader)} read ${tokenText(last)} from ${tokenText(key)} before it appended it`,
+      );
   }
 
   /** Keeps the longest read. All other reads must be a prefix of it. */
@@ -85,8 +102,12 @@ class Observer {
     const [shorter, longer] = seen.length <= longest.length ? [seen, longest] : [longest, seen];
     const difference = shorter.findIndex((value, place) => value !== longer[place]);
     if (difference !== -1) {
-      this.anomalies.add('incompatible-order', [longestReader, reader],
-        (name) => `${name(longestReader)} read ${listText(longest)} from ${tokenText(key)}, and ${name(reader)} read ${listText(seen)}; neither is the beginning of the other`);
+      this.anomalies.add(
+        'incompatible-order',
+        [longestReader, reader],
+        (name) =>
+          `${name(longestReader)} read ${listText(longest)} from ${tokenText(key)}, and ${name(reader)} read ${listText(seen)}; neither is the beginning of the other`,
+      );
       this.checkElements(seen, key, list, reader);
     } else if (seen.length > longest.length) {
       list.longest = seen;
@@ -95,8 +116,12 @@ class Observer {
     const last = seen.at(-1);
     const append = last === undefined ? undefined : list.appends.get(last);
     if (append === undefined || last === undefined || append.isLast || append.transaction === reader) return;
-    this.anomalies.add('G1b', [append.transaction, reader],
-      (name) => `${name(reader)} read ${listText(seen)} from ${tokenText(key)}; ${tokenText(last)} is not the last value that ${name(append.transaction)} appended`);
+    this.anomalies.add(
+      'G1b',
+      [append.transaction, reader],
+      (name) =>
+        `${name(reader)} read ${listText(seen)} from ${tokenText(key)}; ${tokenText(last)} is not the last value that ${name(append.transaction)} appended`,
+    );
   }
 
   /** Checks where each value of a read comes from. */
@@ -105,26 +130,44 @@ class Observer {
     let failed: { readonly transaction: number; readonly value: Token } | null = null;
     for (const value of seen) {
       if (values.has(value)) {
-        this.anomalies.add('duplicate-elements', [reader], (name) => `${name(reader)} read ${tokenText(value)} twice in ${listText(seen)} from ${tokenText(key)}`);
+        this.anomalies.add(
+          'duplicate-elements',
+          [reader],
+          (name) => `${name(reader)} read ${tokenText(value)} twice in ${listText(seen)} from ${tokenText(key)}`,
+        );
       }
       values.add(value);
       const append = appends.get(value);
       if (append === undefined) {
-        this.anomalies.add('unwritten-value', [reader], (name) => `${name(reader)} read ${tokenText(value)} from ${tokenText(key)}, which nobody appended${lookalikeText(value, appends.keys())}`);
+        this.anomalies.add(
+          'unwritten-value',
+          [reader],
+          (name) =>
+            `${name(reader)} read ${tokenText(value)} from ${tokenText(key)}, which nobody appended${lookalikeText(value, appends.keys())}`,
+        );
         continue;
       }
       const { transaction } = append;
       const { outcome } = at(this.history.transactions, transaction);
       if (outcome === 'fail') {
         failed ??= { transaction, value };
-        this.anomalies.add('G1a', [transaction, reader], (name) => `${name(reader)} read ${tokenText(value)} from ${tokenText(key)}, which ${name(transaction)} appended; but ${name(transaction)} failed`);
+        this.anomalies.add(
+          'G1a',
+          [transaction, reader],
+          (name) =>
+            `${name(reader)} read ${tokenText(value)} from ${tokenText(key)}, which ${name(transaction)} appended; but ${name(transaction)} failed`,
+        );
         continue;
       }
       this.hasHappened[transaction] = true;
       if (failed === null) continue;
       const before = failed;
-      this.anomalies.add('dirty-update', [before.transaction, transaction],
-        (name) => `${name(transaction)} appended ${tokenText(value)} to ${tokenText(key)} behind ${tokenText(before.value)} of ${name(before.transaction)}, which failed`);
+      this.anomalies.add(
+        'dirty-update',
+        [before.transaction, transaction],
+        (name) =>
+          `${name(transaction)} appended ${tokenText(value)} to ${tokenText(key)} behind ${tokenText(before.value)} of ${name(before.transaction)}, which failed`,
+      );
     }
   }
 

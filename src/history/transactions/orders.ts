@@ -33,7 +33,13 @@ interface AssumedCycle {
 const MOST_ROUNDS = 1000;
 
 /** Starts from a guess and improves it. The transactions in `excluded` are ignored. */
-export function orderVersions(facts: Facts, rules: LevelRules, guess: Guess, steps: number, excluded: ReadonlySet<number> = new Set()): Ordered {
+export function orderVersions(
+  facts: Facts,
+  rules: LevelRules,
+  guess: Guess,
+  steps: number,
+  excluded: ReadonlySet<number> = new Set(),
+): Ordered {
   if (guess.isRight) return { type: 'possible' };
   const orders = [...guess.orders];
   const result = correctOrders(orders, facts, rules, steps, wholeOf(facts, excluded));
@@ -100,14 +106,24 @@ function correctOrders(orders: Orders, facts: Facts, rules: LevelRules, mostStep
 
 /** Returns the cycles with the assumptions that lead to them, the shortest first. */
 function assumedCycles(
-  cycles: readonly (readonly Dependency[])[], { transactions }: Part, { keys }: Facts,
+  cycles: readonly (readonly Dependency[])[],
+  { transactions }: Part,
+  { keys }: Facts,
 ): readonly AssumedCycle[] {
-  return cycles.map((cycle) => {
-    const steps = shortened(cycle, transactions.length).map((step) => ({ ...step, from: int(transactions, step.from), to: int(transactions, step.to) }));
-    const assumptions = steps.filter(({ key, type, before, after }) =>
-      key !== -1 && type !== 'wr' && before !== INITIAL && !isKnownOrder(at(keys, key), before, after));
-    return { steps, assumptions };
-  }).sort((one, other) => one.steps.length - other.steps.length);
+  return cycles
+    .map((cycle) => {
+      const steps = shortened(cycle, transactions.length).map((step) => ({
+        ...step,
+        from: int(transactions, step.from),
+        to: int(transactions, step.to),
+      }));
+      const assumptions = steps.filter(
+        ({ key, type, before, after }) =>
+          key !== -1 && type !== 'wr' && before !== INITIAL && !isKnownOrder(at(keys, key), before, after),
+      );
+      return { steps, assumptions };
+    })
+    .sort((one, other) => one.steps.length - other.steps.length);
 }
 
 function edgeOf({ key, before, after }: Pair, { keys }: Facts): Dependency {
@@ -152,7 +168,8 @@ function rearrange(orders: Orders, pairs: readonly Pair[]): readonly (readonly P
  * contains the pairs that form a cycle.
  */
 function withEarlier(
-  versions: readonly number[], earlier: ReadonlyMap<number, readonly Pair[]>,
+  versions: readonly number[],
+  earlier: ReadonlyMap<number, readonly Pair[]>,
 ): { readonly order: readonly number[]; readonly circle: readonly Pair[] | null } {
   const order: number[] = [];
   /** True if the version is in the order, false if it waits for earlier ones. */
@@ -169,7 +186,8 @@ function withEarlier(
         version = path.pop()?.after;
       } else {
         path.push(next);
-        if (isPlaced.get(next.before) === false) return { order, circle: path.slice(path.findIndex(({ after }) => after === next.before)) };
+        if (isPlaced.get(next.before) === false)
+          return { order, circle: path.slice(path.findIndex(({ after }) => after === next.before)) };
         version = next.before;
       }
     }

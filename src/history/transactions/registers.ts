@@ -18,7 +18,11 @@ export function observeRegisters(history: TransactionHistory): Observed {
   const collected = collectWrites(history);
   if (!collected.ok) return collected;
   const { transactions, initialOf } = history;
-  const registerOf = (key: Token, writes: Register['writes']): Register => ({ initial: initialOf(key), writes, outer: [] });
+  const registerOf = (key: Token, writes: Register['writes']): Register => ({
+    initial: initialOf(key),
+    writes,
+    outer: [],
+  });
   const registers = new Map([...collected.writes].map(([key, writes]) => [key, registerOf(key, writes)]));
   const anomalies = new Anomalies();
   const hasHappened = transactions.map(({ outcome }) => outcome === 'ok');
@@ -26,17 +30,32 @@ export function observeRegisters(history: TransactionHistory): Observed {
   const checkSource = ({ writes }: Register, key: Token, seen: Token, reader: number): void => {
     const write = writes.get(seen);
     if (write === undefined) {
-      anomalies.add('unwritten-value', [reader], (name) => `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, which nobody wrote${lookalikeText(seen, writes.keys())}`);
+      anomalies.add(
+        'unwritten-value',
+        [reader],
+        (name) =>
+          `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, which nobody wrote${lookalikeText(seen, writes.keys())}`,
+      );
       return;
     }
     const { transaction, isLast } = write;
     if (at(transactions, transaction).outcome === 'fail') {
-      anomalies.add('G1a', [transaction, reader], (name) => `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, which ${name(transaction)} wrote; but ${name(transaction)} failed`);
+      anomalies.add(
+        'G1a',
+        [transaction, reader],
+        (name) =>
+          `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, which ${name(transaction)} wrote; but ${name(transaction)} failed`,
+      );
       return;
     }
     hasHappened[transaction] = true;
     if (isLast || transaction === reader) return;
-    anomalies.add('G1b', [transaction, reader], (name) => `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, which is not the last value that ${name(transaction)} wrote`);
+    anomalies.add(
+      'G1b',
+      [transaction, reader],
+      (name) =>
+        `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, which is not the last value that ${name(transaction)} wrote`,
+    );
   };
   for (const [reader, { accesses, outcome }] of transactions.entries()) {
     if (outcome !== 'ok') continue;
@@ -50,12 +69,23 @@ export function observeRegisters(history: TransactionHistory): Observed {
       const register = getOrAdd(registers, key, () => registerOf(key, NO_WRITES));
       if (known === undefined) register.outer.push({ reader, seen });
       else if (known !== seen) {
-        anomalies.add('internal', [reader], (name) => `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, where it had read or written ${tokenText(known)}`);
+        anomalies.add(
+          'internal',
+          [reader],
+          (name) =>
+            `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, where it had read or written ${tokenText(known)}`,
+        );
       }
       expected.set(key, seen);
       if (seen !== register.initial) checkSource(register, key, seen, reader);
-      if (accesses.slice(place + 1).some((later) => later.type === 'write' && later.key === key && later.value === seen)) {
-        anomalies.add('future-read', [reader], (name) => `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)} before it wrote it`);
+      if (
+        accesses.slice(place + 1).some((later) => later.type === 'write' && later.key === key && later.value === seen)
+      ) {
+        anomalies.add(
+          'future-read',
+          [reader],
+          (name) => `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)} before it wrote it`,
+        );
       }
     }
   }

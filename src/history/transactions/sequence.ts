@@ -24,7 +24,9 @@ export function guessOrders(facts: Facts): Guess {
   const { places, isRight } = new Sequencer(facts).run();
   const orders = facts.keys.map(({ writers, ordered }) => {
     const versions = [...writers.keys()];
-    const others = versions.slice(ordered).sort((a, b) => int(places, at(writers, a)) - int(places, at(writers, b)) || a - b);
+    const others = versions
+      .slice(ordered)
+      .sort((a, b) => int(places, at(writers, a)) - int(places, at(writers, b)) || a - b);
     return [...versions.slice(0, ordered), ...others];
   });
   return { orders, isRight };
@@ -91,7 +93,9 @@ class Sequencer {
     }
     for (const [place, event] of facts.history.events.entries()) {
       if (event < 0) this.answers[~event] = place;
-      else for (const { key, read } of at(this.touches, event)) if (read !== null && read !== INITIAL) at(this.lastReads, key)[read] = place;
+      else
+        for (const { key, read } of at(this.touches, event))
+          if (read !== null && read !== INITIAL) at(this.lastReads, key)[read] = place;
     }
   }
 
@@ -100,24 +104,29 @@ class Sequencer {
    * the version that it returned.
    */
   run(): { readonly places: Ints; readonly isRight: boolean } {
-    const { history: { events }, hasHappened } = this.facts;
+    const {
+      history: { events },
+      hasHappened,
+    } = this.facts;
     for (const event of events) {
       if (event >= 0) this.call(event);
       else if (this.states[~event] === WAITING) this.carryOut(~event, 0);
     }
-    for (const [transaction, hasIt] of hasHappened.entries()) if (hasIt && this.states[transaction] === WAITING) this.carryOut(transaction, 0);
+    for (const [transaction, hasIt] of hasHappened.entries())
+      if (hasIt && this.states[transaction] === WAITING) this.carryOut(transaction, 0);
     return { places: this.places, isRight: this.isRight };
   }
 
   private call(transaction: number): void {
     this.isCalled[transaction] = 1;
-    for (const { key, writes } of at(this.touches, transaction)) if (writes.length > 0) at(this.pending, key).push(transaction);
+    for (const { key, writes } of at(this.touches, transaction))
+      if (writes.length > 0) at(this.pending, key).push(transaction);
   }
 
   private touchOf(transaction: number, key: number): Touch {
     const touches = at(this.touches, transaction);
     let touch = touches.find((each) => each.key === key);
-    if (touch === undefined) touches.push(touch = { key, read: null, writes: [] });
+    if (touch === undefined) touches.push((touch = { key, read: null, writes: [] }));
     return touch;
   }
 
@@ -157,9 +166,15 @@ class Sequencer {
     if (read !== null && read !== current) return false;
     if (first === undefined) return true;
     const { ordered } = at(this.facts.keys, key);
-    const isNext = first >= ordered ? current >= ordered - 1 : first === current + 1 && at(writes, writes.length - 1) - first === writes.length - 1;
-    return isNext && this.overtaken(key, first, transaction).length === 0
-      && at(at(this.readers, key), current + 1).every((reader) => reader === transaction || this.states[reader] === DONE);
+    const isNext =
+      first >= ordered
+        ? current >= ordered - 1
+        : first === current + 1 && at(writes, writes.length - 1) - first === writes.length - 1;
+    return (
+      isNext &&
+      this.overtaken(key, first, transaction).length === 0 &&
+      at(at(this.readers, key), current + 1).every((reader) => reader === transaction || this.states[reader] === DONE)
+    );
   }
 
   /**

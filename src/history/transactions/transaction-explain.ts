@@ -31,7 +31,13 @@ function baseName(types: readonly DependencyType[], steps: readonly Dependency[]
 /** Whether two transactions read the same version of a key and both wrote the key. */
 function isLostUpdate(steps: readonly Dependency[]): boolean {
   const [one, other] = steps;
-  return steps.length === 2 && one !== undefined && one.key === other?.key && one.key !== -1 && steps.some(({ type }) => type === 'ww');
+  return (
+    steps.length === 2 &&
+    one !== undefined &&
+    one.key === other?.key &&
+    one.key !== -1 &&
+    steps.some(({ type }) => type === 'ww')
+  );
 }
 
 const MEANINGS: ReadonlyMap<string, string> = new Map([
@@ -46,15 +52,30 @@ const MEANINGS: ReadonlyMap<string, string> = new Map([
 
 export function cycleMeaning(name: string): string {
   const [, base = name, order] = /^(.*?)(?:-(realtime|process))?$/.exec(name) ?? [];
-  const behind = order === undefined ? '' : order === 'realtime' ? '; the order of real time forbids it' : '; the order within a process forbids it';
+  const behind =
+    order === undefined
+      ? ''
+      : order === 'realtime'
+        ? '; the order of real time forbids it'
+        : '; the order within a process forbids it';
   return `${MEANINGS.get(base) ?? base}${behind}`;
 }
 
 export function explainedCycle(steps: readonly Dependency[], facts: Facts): readonly CycleStep[] {
-  return steps.map((step) => ({ from: step.from, to: step.to, type: step.type, reason: (name) => reasonOf(step, facts, name), witness: step.witness === -1 ? null : step.witness }));
+  return steps.map((step) => ({
+    from: step.from,
+    to: step.to,
+    type: step.type,
+    reason: (name) => reasonOf(step, facts, name),
+    witness: step.witness === -1 ? null : step.witness,
+  }));
 }
 
-function reasonOf({ type, key, before, after, from, to, witness }: Dependency, { history, keys }: Facts, naming: Naming): string {
+function reasonOf(
+  { type, key, before, after, from, to, witness }: Dependency,
+  { history, keys }: Facts,
+  naming: Naming,
+): string {
   const [one, other] = [naming(from), naming(to)];
   if (type === 'realtime') return `${one} was answered before ${other} was called`;
   if (type === 'process') return `process ${at(history.transactions, from).process} called ${one} before ${other}`;
@@ -62,13 +83,18 @@ function reasonOf({ type, key, before, after, from, to, witness }: Dependency, {
   const name = tokenText(token);
   const valueOf = (version: number): string => tokenText(at(values, version));
   const isList = history.type === 'lists';
-  if (witness !== -1) return `${naming(witness)} had seen that ${one} wrote ${valueOf(before)} to ${name}, and read ${valueOf(after)} of ${other}`;
+  if (witness !== -1)
+    return `${naming(witness)} had seen that ${one} wrote ${valueOf(before)} to ${name}, and read ${valueOf(after)} of ${other}`;
   switch (type) {
-    case 'wr': return `${other} read ${valueOf(before)} from ${name}, which ${one} ${isList ? 'appended' : 'wrote'}`;
-    case 'ww': return isList ? `${other} appended ${valueOf(after)} to ${name} behind ${valueOf(before)} of ${one}`
-      : `${other} wrote ${valueOf(after)} to ${name} over ${valueOf(before)} of ${one}`;
+    case 'wr':
+      return `${other} read ${valueOf(before)} from ${name}, which ${one} ${isList ? 'appended' : 'wrote'}`;
+    case 'ww':
+      return isList
+        ? `${other} appended ${valueOf(after)} to ${name} behind ${valueOf(before)} of ${one}`
+        : `${other} wrote ${valueOf(after)} to ${name} over ${valueOf(before)} of ${one}`;
     case 'rw': {
-      if (isList) return `${one} read ${listText(values.slice(0, before + 1))} from ${name}, without ${valueOf(after)}, which ${other} appended`;
+      if (isList)
+        return `${one} read ${listText(values.slice(0, before + 1))} from ${name}, without ${valueOf(after)}, which ${other} appended`;
       const seen = before === INITIAL ? tokenText(history.initialOf(token)) : valueOf(before);
       return `${one} read ${seen} from ${name}, which ${other} overwrote with ${valueOf(after)}`;
     }

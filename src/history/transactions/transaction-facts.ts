@@ -60,7 +60,8 @@ export interface RepeatedWrite {
   readonly transactions: readonly number[];
 }
 
-export type Observed = { readonly ok: true; readonly facts: Facts } | { readonly ok: false; readonly repeated: RepeatedWrite };
+export type Observed =
+  { readonly ok: true; readonly facts: Facts } | { readonly ok: false; readonly repeated: RepeatedWrite };
 
 /** Collects anomalies, and keeps only the first of each type. */
 export class Anomalies {

@@ -49,14 +49,19 @@ export interface TransactionVerdict {
 /** The maximum number of dependencies that are followed for one level. */
 const STEPS = 200_000_000;
 
-export function judgeTransactions(history: TransactionHistory, level: TransactionLevel, steps = STEPS): TransactionVerdict {
+export function judgeTransactions(
+  history: TransactionHistory,
+  level: TransactionLevel,
+  steps = STEPS,
+): TransactionVerdict {
   const observed = history.type === 'lists' ? observeLists(history) : observeRegisters(history);
   if (!observed.ok) return { verdict: 'unknown', anomalies: [], holds: [], repeated: observed.repeated };
   const facts = { ...observed.facts, anomalies: [...observed.facts.anomalies, ...lostUpdates(observed.facts)] };
   const guess = guessOrders(facts);
   // Most stores meet the strictest level. It can be checked fastest, because the times leave few orders to
   // try. The result also improves the guess for the other levels.
-  const strict = history.type === 'registers' ? orderVersions(facts, LEVEL_RULES['strict-serializable'], guess, steps) : null;
+  const strict =
+    history.type === 'registers' ? orderVersions(facts, LEVEL_RULES['strict-serializable'], guess, steps) : null;
   const ordered = strict !== null && level === 'strict-serializable' ? strict : orderFor(facts, level, guess, steps);
   const single = facts.anomalies.filter(({ type }) => LEVEL_RULES[level].forbids.has(type));
   if (single.length === 0 && ordered.type !== 'cycle') {
@@ -66,17 +71,27 @@ export function judgeTransactions(history: TransactionHistory, level: Transactio
   const { holds, weakest } = weakerLevels(facts, level, guess, steps);
   const cycle = weakest ?? (ordered.type === 'cycle' ? ordered : null);
   const cycles = cycle === null ? [] : [cycleAnomaly(cycle.steps, cycle.isCertain, facts)];
-  const rest = single.filter(({ type }) => type !== 'lost-update' || !cycles.some(({ name }) => name === 'lost-update'));
+  const rest = single.filter(
+    ({ type }) => type !== 'lost-update' || !cycles.some(({ name }) => name === 'lost-update'),
+  );
   return { verdict: 'violation', anomalies: [...cycles, ...rest.map(singleAnomaly)], holds, repeated: null };
 }
 
 function orderFor(facts: Facts, level: TransactionLevel, guess: Guess, steps: number): Ordered {
-  return level === 'causal' && !guess.isRight ? causalCycle(facts, steps) : orderVersions(facts, LEVEL_RULES[level], guess, steps);
+  return level === 'causal' && !guess.isRight
+    ? causalCycle(facts, steps)
+    : orderVersions(facts, LEVEL_RULES[level], guess, steps);
 }
 
 function cycleAnomaly(steps: readonly Dependency[], isCertain: boolean, facts: Facts): TransactionAnomaly {
   const name = cycleName(steps);
-  return { name, meaning: () => cycleMeaning(name), transactions: steps.map(({ from }) => from), cycle: explainedCycle(steps, facts), isCertain };
+  return {
+    name,
+    meaning: () => cycleMeaning(name),
+    transactions: steps.map(({ from }) => from),
+    cycle: explainedCycle(steps, facts),
+    isCertain,
+  };
 }
 
 function singleAnomaly({ type, transactions, reason }: Anomaly): TransactionAnomaly {
@@ -136,7 +151,12 @@ function lostUpdates({ keys, history: { transactions } }: Facts): readonly Anoma
       updates.set(version, reader);
       const seen = version === -1 ? 'the first state' : tokenText(values[version] ?? null);
       if (other !== undefined && other !== reader) {
-        anomalies.add('lost-update', [other, reader], (name) => `${name(other)} and ${name(reader)} read ${seen} of ${tokenText(key)}, and both wrote it, so one of them overwrote what it had not seen`);
+        anomalies.add(
+          'lost-update',
+          [other, reader],
+          (name) =>
+            `${name(other)} and ${name(reader)} read ${seen} of ${tokenText(key)}, and both wrote it, so one of them overwrote what it had not seen`,
+        );
       }
     }
   }

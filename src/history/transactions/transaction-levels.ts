@@ -3,15 +3,33 @@
  * the same names as in Elle. docs/transactions.md explains them.
  */
 export const TRANSACTION_LEVELS = [
-  'read-uncommitted', 'read-committed', 'consistent-view', 'snapshot-isolation', 'repeatable-read', 'serializable',
-  'strong-session-read-uncommitted', 'strong-session-read-committed', 'causal', 'strong-session-consistent-view',
-  'strong-session-snapshot-isolation', 'strong-session-serializable', 'strict-serializable',
+  'read-uncommitted',
+  'read-committed',
+  'consistent-view',
+  'snapshot-isolation',
+  'repeatable-read',
+  'serializable',
+  'strong-session-read-uncommitted',
+  'strong-session-read-committed',
+  'causal',
+  'strong-session-consistent-view',
+  'strong-session-snapshot-isolation',
+  'strong-session-serializable',
+  'strict-serializable',
 ] as const;
 export type TransactionLevel = (typeof TRANSACTION_LEVELS)[number];
 
 /** Anomalies that are not cycles. They involve one or two transactions. */
 export type AnomalyName =
-  | 'unwritten-value' | 'duplicate-elements' | 'G1a' | 'G1b' | 'dirty-update' | 'incompatible-order' | 'future-read' | 'internal' | 'lost-update';
+  | 'unwritten-value'
+  | 'duplicate-elements'
+  | 'G1a'
+  | 'G1b'
+  | 'dirty-update'
+  | 'incompatible-order'
+  | 'future-read'
+  | 'internal'
+  | 'lost-update';
 
 /** The cycles of dependencies that a level forbids, by the number and the position of their rw edges. */
 export type ForbiddenCycles = 'without-rw' | 'one-rw' | 'no-adjacent-rw' | 'any';
@@ -26,7 +44,14 @@ export interface LevelRules {
 }
 
 const CORRUPT: readonly AnomalyName[] = ['unwritten-value', 'duplicate-elements'];
-const UNCOMMITTED: readonly AnomalyName[] = [...CORRUPT, 'G1a', 'G1b', 'dirty-update', 'incompatible-order', 'future-read'];
+const UNCOMMITTED: readonly AnomalyName[] = [
+  ...CORRUPT,
+  'G1a',
+  'G1b',
+  'dirty-update',
+  'incompatible-order',
+  'future-read',
+];
 const TORN: readonly AnomalyName[] = [...UNCOMMITTED, 'lost-update'];
 const ALL: readonly AnomalyName[] = [...TORN, 'internal'];
 

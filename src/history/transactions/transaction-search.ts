@@ -22,15 +22,21 @@ interface Store {
 
 /** The corresponding consistency level of single operations. */
 const SEARCHED: { readonly [level in TransactionLevel]?: Level } = {
-  'serializable': 'sequential', 'strong-session-serializable': 'sequential', 'strict-serializable': 'linearizable',
+  'serializable': 'sequential',
+  'strong-session-serializable': 'sequential',
+  'strict-serializable': 'linearizable',
 };
 
 /** Returns null if a search cannot judge this level. */
 export function searchOrder(
-  history: TransactionHistory, level: TransactionLevel, bounds: Bounds = DEFAULT_BOUNDS,
+  history: TransactionHistory,
+  level: TransactionLevel,
+  bounds: Bounds = DEFAULT_BOUNDS,
 ): Judgement<Accesses, Accesses> | null {
   const searched = SEARCHED[level];
-  return searched === undefined ? null : judge(operationsOf(history, level === 'serializable'), modelOf(history), searched, bounds);
+  return searched === undefined
+    ? null
+    : judge(operationsOf(history, level === 'serializable'), modelOf(history), searched, bounds);
 }
 
 /** `isAlone` puts each transaction into a process of its own. */
@@ -38,12 +44,20 @@ function operationsOf({ transactions, events }: TransactionHistory, isAlone: boo
   return convertedHistory(transactions, events, ({ accesses, outcome, process, call, answer }, number) => {
     if (outcome === 'fail') return null;
     const isOpen = outcome === 'open';
-    return { process: isAlone ? number : process, input: accesses, output: isOpen ? null : accesses, isOpen, call, answer: isOpen ? null : answer };
+    return {
+      process: isAlone ? number : process,
+      input: accesses,
+      output: isOpen ? null : accesses,
+      isOpen,
+      call,
+      answer: isOpen ? null : answer,
+    };
   });
 }
 
 function modelOf({ type, initialOf }: TransactionHistory): Model<Store, Accesses, Accesses> {
-  const valueOf = (store: Store, key: Token): readonly Token[] => store.values.get(key) ?? (type === 'lists' ? [] : [initialOf(key)]);
+  const valueOf = (store: Store, key: Token): readonly Token[] =>
+    store.values.get(key) ?? (type === 'lists' ? [] : [initialOf(key)]);
   return {
     name: type === 'lists' ? 'list-append' : 'rw-register',
     initial: { values: new Map(), text: '' },
@@ -51,7 +65,8 @@ function modelOf({ type, initialOf }: TransactionHistory): Model<Store, Accesses
       const values = new Map(store.values);
       for (const access of accesses) {
         const value = valueOf({ values, text: '' }, access.key);
-        if (access.type === 'write') values.set(access.key, type === 'lists' ? [...value, access.value] : [access.value]);
+        if (access.type === 'write')
+          values.set(access.key, type === 'lists' ? [...value, access.value] : [access.value]);
         else if (!isSame(access.type === 'read' ? [access.seen] : access.seen, value)) return IMPOSSIBLE;
       }
       return accesses.some((access) => access.type === 'write') ? storeOf(values) : store;
@@ -73,12 +88,17 @@ function isSame(one: readonly Token[], other: readonly Token[]): boolean {
 /** Describes accesses as in `append x 1, read y -> [2 3]`. */
 export function describeAccesses(accesses: Accesses, type: TransactionHistory['type']): string {
   if (accesses.length === 0) return 'nothing';
-  return accesses.map((access) => {
-    const key = tokenText(access.key);
-    switch (access.type) {
-      case 'write': return `${type === 'lists' ? 'append' : 'write'} ${key} ${tokenText(access.value)}`;
-      case 'read': return `read ${key} -> ${tokenText(access.seen)}`;
-      case 'read-list': return `read ${key} -> ${listText(access.seen)}`;
-    }
-  }).join(', ');
+  return accesses
+    .map((access) => {
+      const key = tokenText(access.key);
+      switch (access.type) {
+        case 'write':
+          return `${type === 'lists' ? 'append' : 'write'} ${key} ${tokenText(access.value)}`;
+        case 'read':
+          return `read ${key} -> ${tokenText(access.seen)}`;
+        case 'read-list':
+          return `read ${key} -> ${listText(access.seen)}`;
+      }
+    })
+    .join(', ');
 }

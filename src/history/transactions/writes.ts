@@ -13,7 +13,8 @@ export interface Write {
 /** The writes for each key and value. */
 export type Writes = ReadonlyMap<Token, ReadonlyMap<Token, Write>>;
 
-export type CollectedWrites = { readonly ok: true; readonly writes: Writes } | { readonly ok: false; readonly repeated: RepeatedWrite };
+export type CollectedWrites =
+  { readonly ok: true; readonly writes: Writes } | { readonly ok: false; readonly repeated: RepeatedWrite };
 
 /**
  * Each value must be written to a key only once. A failed write of the same value does not count, because
@@ -32,7 +33,8 @@ export function collectWrites({ type, transactions, initialOf }: TransactionHist
       if (other !== undefined && at(transactions, other.transaction).outcome !== 'fail') {
         return { ok: false, repeated: { key, value, transactions: [other.transaction, transaction] } };
       }
-      if (type === 'registers' && value === initialOf(key)) return { ok: false, repeated: { key, value, transactions: [transaction] } };
+      if (type === 'registers' && value === initialOf(key))
+        return { ok: false, repeated: { key, value, transactions: [transaction] } };
       const write = { transaction, isLast: true };
       ofKey.set(value, write);
       const before = last.get(key);

@@ -25,21 +25,29 @@ export function judgeCausalValues(history: History<Call, Answer>, model: ValueMo
   // Every sequential order is also causal, even if it is not known which write each read saw.
   if (isComplete && judged.verdict === 'ok') return okVerdict(count);
   if (verdictOf(history, model, 'sequential', bounds).verdict === 'ok') return okVerdict(count);
-  return unknownVerdict(count, 'The level causal needs to know who wrote what was read. This history writes some values more than once, appends, or has a failed compare-and-set.');
+  return unknownVerdict(
+    count,
+    'The level causal needs to know who wrote what was read. This history writes some values more than once, appends, or has a failed compare-and-set.',
+  );
 }
 
 function describe({ input, output, isOpen }: Operation<Call, Answer>, model: ValueModel): string {
   return model.describe(input, output, isOpen);
 }
 
-function transactionsOf({ operations, events }: History<Call, Answer>, model: ValueModel): { readonly transactions: TransactionHistory; readonly isComplete: boolean } {
+function transactionsOf(
+  { operations, events }: History<Call, Answer>,
+  model: ValueModel,
+): { readonly transactions: TransactionHistory; readonly isComplete: boolean } {
   const initialOf = (key: string): Value => model.initialOf?.(key) ?? model.initial;
   const writes = new Map<string, number>();
   for (const { input } of operations) {
     const written = writtenBy(input);
-    if (written !== undefined) writes.set(nameOf(input.key, written), (writes.get(nameOf(input.key, written)) ?? 0) + 1);
+    if (written !== undefined)
+      writes.set(nameOf(input.key, written), (writes.get(nameOf(input.key, written)) ?? 0) + 1);
   }
-  const isPlain = (key: string, value: Value): boolean => (writes.get(nameOf(key, value)) ?? 0) + Number(value === initialOf(key)) < 2;
+  const isPlain = (key: string, value: Value): boolean =>
+    (writes.get(nameOf(key, value)) ?? 0) + Number(value === initialOf(key)) < 2;
   let isComplete = true;
   const transactions = operations.map((operation, number): Transaction => {
     const { process, input, output, isOpen, call, answer } = operation;
@@ -48,8 +56,16 @@ function transactionsOf({ operations, events }: History<Call, Answer>, model: Va
     const found = foundBy(operation);
     if (found !== undefined && isPlain(key, found)) accesses.push({ type: 'read', key, seen: tokenOf(found) });
     const written = input.type === 'cas' && !isOpen && output !== true ? undefined : writtenBy(input);
-    if (written !== undefined) accesses.push({ type: 'write', key, value: isPlain(key, written) ? tokenOf(written) : `${String(tokenOf(written))} (${number})` });
-    isComplete &&= input.type !== 'append' && !(input.type === 'cas' && output === false) && (found === undefined || isPlain(key, found));
+    if (written !== undefined)
+      accesses.push({
+        type: 'write',
+        key,
+        value: isPlain(key, written) ? tokenOf(written) : `${String(tokenOf(written))} (${number})`,
+      });
+    isComplete &&=
+      input.type !== 'append' &&
+      !(input.type === 'cas' && output === false) &&
+      (found === undefined || isPlain(key, found));
     return { process, accesses, outcome: isOpen ? 'open' : 'ok', call, answer };
   });
   const initialToken = (key: Token): Token => tokenOf(initialOf(String(key)));

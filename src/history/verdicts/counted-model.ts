@@ -7,16 +7,16 @@ import type { Finding, Workload } from '../workloads/workload.ts';
 import { foreignOperation } from './foreign-operation.ts';
 import type { HistoryLevel } from './model-names.ts';
 import type { HistoryModel } from './subject.ts';
-import {
-  type Judged, okVerdict, type ShownOperation, shownOperation, spansOf, unknownVerdict,
-} from './verdict.ts';
+import { type Judged, okVerdict, type ShownOperation, shownOperation, spansOf, unknownVerdict } from './verdict.ts';
 
 /** The maximum number of findings that are shown. */
 const MOST_FINDINGS = 10;
 
 export function countedModel(name: string, workload: Workload, levels: readonly HistoryLevel[] = []): HistoryModel {
   return {
-    name, levels, hasInitial: false,
+    name,
+    levels,
+    hasInitial: false,
     judge: ({ recording, keying, options }, level) => {
       const problem = foreignOperation(name, workload.operations, recording);
       if (problem !== null) return { ok: false, problem };
@@ -38,17 +38,31 @@ export function countedModel(name: string, workload: Workload, levels: readonly 
   };
 }
 
-function shownFindings({ key, recording }: KeyPart, findings: readonly Finding[], judged: number, notes: readonly string[]): Judged {
+function shownFindings(
+  { key, recording }: KeyPart,
+  findings: readonly Finding[],
+  judged: number,
+  notes: readonly string[],
+): Judged {
   const shown = findings.slice(0, MOST_FINDINGS);
   const numbers = [...new Set(shown.flatMap(({ operations }) => operations))].sort((a, b) => a - b);
   const more = findings.length - shown.length;
   return {
     ok: true,
     verdict: {
-      verdict: 'violation', judged, unknown: null, holds: null, steps: 0,
+      verdict: 'violation',
+      judged,
+      unknown: null,
+      holds: null,
+      steps: 0,
       notes: more === 0 ? notes : [...notes, `There are ${more} more findings of this kind.`],
       counterexample: { key, isMinimal: false, operations: numbers.map((number) => shownRecorded(recording, number)) },
-      anomalies: shown.map(({ name, text, operations }) => ({ name, text, operations: operations.map((number) => numbers.indexOf(number)), cycle: [] })),
+      anomalies: shown.map(({ name, text, operations }) => ({
+        name,
+        text,
+        operations: operations.map((number) => numbers.indexOf(number)),
+        cycle: [],
+      })),
     },
     spans: spansOf(numbers, recording.events),
   };

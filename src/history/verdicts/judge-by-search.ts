@@ -9,7 +9,10 @@ import { type Judged, numbersIn, okVerdict, shownOperation, spansOf, unknownVerd
 
 /** `contextOf` returns the indexes of additional operations that help to understand the counterexample. */
 export function judgeBySearch<State, Input, Output>(
-  history: History<Input, Output>, model: Model<State, Input, Output>, level: Level, bounds: Bounds,
+  history: History<Input, Output>,
+  model: Model<State, Input, Output>,
+  level: Level,
+  bounds: Bounds,
   contextOf: (numbers: readonly number[]) => readonly number[] = () => [],
 ): Judged {
   const { operations, events } = history;
@@ -28,7 +31,13 @@ export function judgeBySearch<State, Input, Output>(
   return {
     ok: true,
     verdict: {
-      verdict, judged: operations.length, unknown, anomalies: [], holds: null, notes: [], steps,
+      verdict,
+      judged: operations.length,
+      unknown,
+      anomalies: [],
+      holds: null,
+      notes: [],
+      steps,
       counterexample: { key: counterexample.key, isMinimal: counterexample.isMinimal, operations: shown },
     },
     spans: spansOf(numbers, events),

@@ -9,12 +9,20 @@ import type { HistoryModelName } from './model-names.ts';
 
 /** Operations that occur in only one model. */
 const TELLING: ReadonlyMap<string, HistoryModelName> = new Map([
-  ['acquire', 'mutex'], ['release', 'mutex'], ['transfer', 'bank'], ['generate', 'unique-ids'], ['drain', 'total-queue'], ['etcd', 'etcd'],
-  ['send', 'kafka'], ['poll', 'kafka'],
+  ['acquire', 'mutex'],
+  ['release', 'mutex'],
+  ['transfer', 'bank'],
+  ['generate', 'unique-ids'],
+  ['drain', 'total-queue'],
+  ['etcd', 'etcd'],
+  ['send', 'kafka'],
+  ['poll', 'kafka'],
 ]);
 /** Operations that several models have, but judge differently. */
 const AMBIGUOUS: ReadonlyMap<string, string> = new Map([
-  ['add', 'set, set-full, counter or pn-counter'], ['enqueue', 'queue, fifo-queue or total-queue'], ['dequeue', 'queue, fifo-queue or total-queue'],
+  ['add', 'set, set-full, counter or pn-counter'],
+  ['enqueue', 'queue, fifo-queue or total-queue'],
+  ['dequeue', 'queue, fifo-queue or total-queue'],
 ]);
 
 /**
@@ -32,9 +40,15 @@ export function likelyModel(recording: Recording, keying: Keying): HistoryModelN
   const withSteps = operations.find(({ asked, told }) => isSteps(asked) || isSteps(told));
   if (withSteps !== undefined) return ambiguous(withSteps, 'rw-register or long-fork');
   const foreign = operations.find(({ name }) => registerOperation(name) === undefined);
-  if (foreign === undefined) return keying === 'none' && !names.has('append') && !names.has('delete') ? 'cas-register' : 'kv';
+  if (foreign === undefined)
+    return keying === 'none' && !names.has('append') && !names.has('delete') ? 'cas-register' : 'kv';
   const models = AMBIGUOUS.get(foreign.name);
-  return models === undefined ? historyProblem(foreign.call.line, 'no built-in model has this operation; add --model FILE.js with a model of your own', foreign.name)
+  return models === undefined
+    ? historyProblem(
+        foreign.call.line,
+        'no built-in model has this operation; add --model FILE.js with a model of your own',
+        foreign.name,
+      )
     : ambiguous(foreign, models);
 }
 

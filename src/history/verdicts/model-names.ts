@@ -7,8 +7,22 @@ import { MODEL_NAMES } from '../judge/models.ts';
 import { TRANSACTION_LEVELS, type TransactionLevel } from '../transactions/transaction-levels.ts';
 
 export const HISTORY_MODELS = [
-  ...MODEL_NAMES, 'list-append', 'rw-register', 'set', 'set-full', 'counter', 'pn-counter', 'queue', 'fifo-queue', 'total-queue', 'kafka', 'bank',
-  'mutex', 'unique-ids', 'long-fork', 'etcd',
+  ...MODEL_NAMES,
+  'list-append',
+  'rw-register',
+  'set',
+  'set-full',
+  'counter',
+  'pn-counter',
+  'queue',
+  'fifo-queue',
+  'total-queue',
+  'kafka',
+  'bank',
+  'mutex',
+  'unique-ids',
+  'long-fork',
+  'etcd',
 ] as const;
 export type HistoryModelName = (typeof HISTORY_MODELS)[number];
 

@@ -16,7 +16,9 @@ import { type Judged, okVerdict } from './verdict.ts';
  * `mistakeIn` returns what is wrong with a request or its result, or null.
  */
 export function searchedModel<State>(
-  machine: Machine<State>, operations: readonly string[] | null, mistakeIn: (value: unknown, output: unknown) => string | null = () => null,
+  machine: Machine<State>,
+  operations: readonly string[] | null,
+  mistakeIn: (value: unknown, output: unknown) => string | null = () => null,
 ): HistoryModel {
   return {
     name: machine.name,
@@ -42,7 +44,13 @@ export function searchedModel<State>(
         judged += verdict.judged;
         steps += verdict.steps;
         if (verdict.counterexample !== null) {
-          return { ...result, verdict: { ...verdict, counterexample: { ...verdict.counterexample, key: key ?? verdict.counterexample.key } } };
+          return {
+            ...result,
+            verdict: {
+              ...verdict,
+              counterexample: { ...verdict.counterexample, key: key ?? verdict.counterexample.key },
+            },
+          };
         }
         if (verdict.verdict === 'unknown') unknown ??= result;
       }

@@ -42,7 +42,10 @@ export interface HistoryResult extends Verdict {
 }
 
 /** A verdict, or the reason why the model cannot read the history. */
-export type Judged = Readable<{ readonly verdict: Verdict; /** One for each operation of the counterexample. */ readonly spans: readonly Span[] }>;
+export type Judged = Readable<{
+  readonly verdict: Verdict;
+  /** One for each operation of the counterexample. */ readonly spans: readonly Span[];
+}>;
 
 export interface ShownCounterexample {
   readonly key: string | number | null;
@@ -88,17 +91,36 @@ export interface Span {
 }
 
 export function okVerdict(judged: number, notes: readonly string[] = [], steps = 0): Judged {
-  const verdict = { verdict: 'ok', judged, unknown: null, counterexample: null, anomalies: [], holds: null, notes, steps } as const;
+  const verdict = {
+    verdict: 'ok',
+    judged,
+    unknown: null,
+    counterexample: null,
+    anomalies: [],
+    holds: null,
+    notes,
+    steps,
+  } as const;
   return { ok: true, verdict, spans: [] };
 }
 
 export function unknownVerdict(judged: number, reason: string, notes: readonly string[] = [], steps = 0): Judged {
-  const verdict = { verdict: 'unknown', judged, unknown: reason, counterexample: null, anomalies: [], holds: null, notes, steps } as const;
+  const verdict = {
+    verdict: 'unknown',
+    judged,
+    unknown: reason,
+    counterexample: null,
+    anomalies: [],
+    holds: null,
+    notes,
+    steps,
+  } as const;
   return { ok: true, verdict, spans: [] };
 }
 
 /** A suggestion for the case that reads returned values which no operation wrote. */
-export const NOT_EMPTY = 'Perhaps the store was not empty at the start: the history is consistent with --initial any, which accepts any first value.';
+export const NOT_EMPTY =
+  'Perhaps the store was not empty at the start: the history is consistent with --initial any, which accepts any first value.';
 
 export function withNote(judged: Judged, note: string): Judged {
   return judged.ok ? { ...judged, verdict: { ...judged.verdict, notes: [...judged.verdict.notes, note] } } : judged;
@@ -106,11 +128,19 @@ export function withNote(judged: Judged, note: string): Judged {
 
 export function shownOperation(
   { process, call, answer }: Pick<Operation, 'process' | 'call' | 'answer'>,
-  description: string, isOpen: boolean, isContext = false,
+  description: string,
+  isOpen: boolean,
+  isContext = false,
 ): ShownOperation {
   return {
-    process, description, line: call.line, answerLine: answer?.line ?? null,
-    time: call.time, answerTime: answer?.time ?? null, open: isOpen, context: isContext,
+    process,
+    description,
+    line: call.line,
+    answerLine: answer?.line ?? null,
+    time: call.time,
+    answerTime: answer?.time ?? null,
+    open: isOpen,
+    context: isContext,
   };
 }
 

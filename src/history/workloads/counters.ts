@@ -12,15 +12,36 @@ import { type Finding, numbersOf, placesOf, wasAnswered, type Workload, type Wor
 
 const OPERATIONS = ['add', 'read'] as const;
 
-export const counter: Workload = { operations: OPERATIONS, judge: (recording) => checkNumbers(recording, true) ?? judgeCounter(recording) };
-export const pnCounter: Workload = { operations: OPERATIONS, judge: (recording) => checkNumbers(recording, false) ?? judgePnCounter(recording) };
+export const counter: Workload = {
+  operations: OPERATIONS,
+  judge: (recording) => checkNumbers(recording, true) ?? judgeCounter(recording),
+};
+export const pnCounter: Workload = {
+  operations: OPERATIONS,
+  judge: (recording) => checkNumbers(recording, false) ?? judgePnCounter(recording),
+};
 
 function checkNumbers({ operations }: Recording, onlyGrows: boolean): WorkloadVerdict | null {
   for (const { name, asked, told, result, call, answer } of operations) {
     const [value, line] = name === 'add' ? [asked, call.line] : [result === 'ok' ? told : 0, answer?.line ?? 0];
-    if (typeof value !== 'number') return { type: 'refused', problem: historyProblem(line, `the value of ${name === 'add' ? 'an add' : 'a read'} must be a number`, dataText(value ?? null)) };
+    if (typeof value !== 'number')
+      return {
+        type: 'refused',
+        problem: historyProblem(
+          line,
+          `the value of ${name === 'add' ? 'an add' : 'a read'} must be a number`,
+          dataText(value ?? null),
+        ),
+      };
     if (onlyGrows && name === 'add' && value < 0) {
-      return { type: 'refused', problem: historyProblem(line, 'a counter only grows; use --model pn-counter if it can also shrink', String(value)) };
+      return {
+        type: 'refused',
+        problem: historyProblem(
+          line,
+          'a counter only grows; use --model pn-counter if it can also shrink',
+          String(value),
+        ),
+      };
     }
   }
   return null;
@@ -46,7 +67,12 @@ function judgeCounter({ operations, events }: Recording): WorkloadVerdict {
     } else {
       const seen = seenBy(operation);
       const from = least.get(number) ?? 0;
-      if (seen < from || seen > called) findings.push({ name: 'impossible value', text: `a read returned ${seen}, but the adds allow only ${from === called ? from : `${from} to ${called}`}`, operations: [number] });
+      if (seen < from || seen > called)
+        findings.push({
+          name: 'impossible value',
+          text: `a read returned ${seen}, but the adds allow only ${from === called ? from : `${from} to ${called}`}`,
+          operations: [number],
+        });
     }
   }
   return { type: 'judged', findings };
@@ -61,13 +87,19 @@ function judgePnCounter(recording: Recording): WorkloadVerdict {
   let sums = new Set([adds.filter(wasAnswered).reduce((sum, operation) => sum + amountOf(operation), 0)]);
   for (const operation of adds.filter(({ result }) => result === 'info' || result === null)) {
     sums = new Set([...sums].flatMap((sum) => [sum, sum + amountOf(operation)]));
-    if (sums.size > MOST_SUMS) return { type: 'unknown', reason: 'too many adds without a result: nearly every sum is possible' };
+    if (sums.size > MOST_SUMS)
+      return { type: 'unknown', reason: 'too many adds without a result: nearly every sum is possible' };
   }
   const reads = finalReads(recording);
   if (reads.length === 0) return { type: 'unknown', reason: 'the counter was not read after the last add' };
   const possible = rangesOf([...sums].sort((a, b) => a - b));
-  const findings = reads.filter((number) => !sums.has(seenBy(at(operations, number)))).map((number): Finding =>
-    ({ name: 'impossible value', text: `a final read returned ${seenBy(at(operations, number))}, but the adds allow only ${possible}`, operations: [number] }));
+  const findings = reads
+    .filter((number) => !sums.has(seenBy(at(operations, number))))
+    .map((number): Finding => ({
+      name: 'impossible value',
+      text: `a final read returned ${seenBy(at(operations, number))}, but the adds allow only ${possible}`,
+      operations: [number],
+    }));
   return { type: 'judged', findings };
 }
 
@@ -80,9 +112,13 @@ function finalReads(recording: Recording): readonly number[] {
   const marked = numbersOf(recording, 'read', (operation) => operation.isFinal && wasAnswered(operation));
   if (marked.length > 0) return marked;
   const { calls, answers } = placesOf(recording);
-  const end = numbersOf(recording, 'add').reduce((latest, number) => Math.max(latest, at(answers, number), at(calls, number)), -1);
+  const end = numbersOf(recording, 'add').reduce(
+    (latest, number) => Math.max(latest, at(answers, number), at(calls, number)),
+    -1,
+  );
   const last = new Map<number, number>();
-  for (const number of numbersOf(recording, 'read', wasAnswered)) if (at(calls, number) > end) last.set(at(operations, number).process, number);
+  for (const number of numbersOf(recording, 'read', wasAnswered))
+    if (at(calls, number) > end) last.set(at(operations, number).process, number);
   return [...last.values()];
 }
 

@@ -26,7 +26,9 @@ interface Client {
 
 /** `known` has all messages of each key whose offsets are known. */
 export function disorderIn(
-  operations: readonly RecordedOperation[], steps: readonly (readonly KafkaStep[])[], known: ReadonlyMap<string, readonly Seen[]>,
+  operations: readonly RecordedOperation[],
+  steps: readonly (readonly KafkaStep[])[],
+  known: ReadonlyMap<string, readonly Seen[]>,
 ): readonly Finding[] {
   const orders = new Map([...known].map(([key, messages]) => [key, new Order(messages)]));
   const clients = new Map<number, Client>();
@@ -58,13 +60,18 @@ function newClient(hasSubscribed: boolean): Client {
 
 function disorder(type: KafkaStep['type'], key: string, last: Seen, next: Seen, order: Order): Finding | null {
   const operations = [...new Set([last.number, next.number])];
-  const who = operations.length === 1 ? `one ${type} of key ${key}` : `successive ${type}s of one client for key ${key}`;
+  const who =
+    operations.length === 1 ? `one ${type} of key ${key}` : `successive ${type}s of one client for key ${key}`;
   const returned = `${who} returned ${messageText(last)} and then ${messageText(next)}`;
   if (next.offset <= last.offset) return { name: `nonmonotonic ${type}`, text: returned, operations };
   const skipped = type === 'poll' ? order.between(last.offset, next.offset) : [];
   if (skipped.length === 0) return null;
   const missing = enumerated(skipped.map(messageText), 'the value', 'values');
-  return { name: 'poll skip', text: `${returned}, without ${missing}`, operations: [...operations, at(skipped, 0).number] };
+  return {
+    name: 'poll skip',
+    text: `${returned}, without ${missing}`,
+    operations: [...operations, at(skipped, 0).number],
+  };
 }
 
 export function messageText({ offset, value }: Pick<Seen, 'offset' | 'value'>): string {

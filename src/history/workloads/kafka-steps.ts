@@ -17,7 +17,8 @@ export interface KafkaStep {
   readonly messages: readonly Message[];
 }
 
-const SENT = 'a send must have a value such as [["send", "key", "message"]], and return [["send", "key", [offset, "message"]]]';
+const SENT =
+  'a send must have a value such as [["send", "key", "message"]], and return [["send", "key", [offset, "message"]]]';
 const POLLED = 'a poll must return a value such as [["poll", {"key": [[offset, "message"]]}]]';
 
 /** Without an answer, only what was sent is known. */

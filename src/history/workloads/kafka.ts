@@ -10,7 +10,9 @@ import { type KafkaStep, kafkaSteps } from './kafka-steps.ts';
 import { enumerated, type Finding, wasAnswered, type Workload, type WorkloadVerdict } from './workload.ts';
 
 export const kafka: Workload = {
-  operations: ['send', 'poll', 'assign', 'subscribe', 'crash'], hasSteps: true, judge: judgeKafka,
+  operations: ['send', 'poll', 'assign', 'subscribe', 'crash'],
+  hasSteps: true,
+  judge: judgeKafka,
 };
 
 /** What all clients know about the log of one key. */
@@ -33,7 +35,9 @@ function judgeKafka({ operations }: Recording): WorkloadVerdict {
   }
   const all = [...logs.values()];
   const findings = all.flatMap((log) => [...conflictsIn(log), ...duplicatesIn(log), ...unsentIn(log), ...lostIn(log)]);
-  findings.push(...disorderIn(operations, steps, new Map(all.map(({ key, sent, polled }) => [key, [...sent, ...polled]]))));
+  findings.push(
+    ...disorderIn(operations, steps, new Map(all.map(({ key, sent, polled }) => [key, [...sent, ...polled]]))),
+  );
   if (findings.length === 0 && all.every(({ polled }) => polled.length === 0)) {
     return { type: 'unknown', reason: 'no message was polled' };
   }
@@ -45,7 +49,8 @@ function note(logs: Map<string, Log>, step: KafkaStep, number: number, operation
   const log = getOrAdd(logs, key, () => ({ key, attempts: new Map(), sent: [], polled: [] }));
   for (const { offset, value } of messages) {
     if (type === 'send' && operation.result !== 'fail') log.attempts.set(value, (log.attempts.get(value) ?? 0) + 1);
-    if (offset !== null && wasAnswered(operation)) (type === 'send' ? log.sent : log.polled).push({ offset, value, number });
+    if (offset !== null && wasAnswered(operation))
+      (type === 'send' ? log.sent : log.polled).push({ offset, value, number });
   }
 }
 
@@ -58,7 +63,8 @@ function conflictsIn({ key, sent, polled }: Log): readonly Finding[] {
     const first = getOrAdd(firsts, offset, () => seen);
     if (first.value === value || findings.has(offset)) continue;
     findings.set(offset, {
-      name: 'inconsistent offset', operations: [first.number, number],
+      name: 'inconsistent offset',
+      operations: [first.number, number],
       text: `offset ${offset} of key ${key} has the value ${first.value} in one answer and ${value} in another`,
     });
   }
@@ -69,19 +75,27 @@ function conflictsIn({ key, sent, polled }: Log): readonly Finding[] {
 function duplicatesIn({ key, attempts, sent, polled }: Log): readonly Finding[] {
   const places = new Map<string, Map<number, number>>();
   for (const { offset, value, number } of [...sent, ...polled]) {
-    getOrAdd(getOrAdd(places, value, () => new Map<number, number>()), offset, () => number);
+    getOrAdd(
+      getOrAdd(places, value, () => new Map<number, number>()),
+      offset,
+      () => number,
+    );
   }
-  return [...places].filter(([value, offsets]) => offsets.size > Math.max(1, attempts.get(value) ?? 0)).map(([value, offsets]) => ({
-    name: 'duplicate', operations: [...offsets.values()],
-    text: `the value ${value} of key ${key} is at ${enumerated([...offsets.keys()].map(String), 'offset', 'offsets')}`,
-  }));
+  return [...places]
+    .filter(([value, offsets]) => offsets.size > Math.max(1, attempts.get(value) ?? 0))
+    .map(([value, offsets]) => ({
+      name: 'duplicate',
+      operations: [...offsets.values()],
+      text: `the value ${value} of key ${key} is at ${enumerated([...offsets.keys()].map(String), 'offset', 'offsets')}`,
+    }));
 }
 
 function unsentIn({ key, attempts, polled }: Log): readonly Finding[] {
   const unsent = new Map<string, Seen>();
   for (const seen of polled) if (!attempts.has(seen.value)) getOrAdd(unsent, seen.value, () => seen);
   return [...unsent.values()].map(({ offset, value, number }) => ({
-    name: 'unexpected', operations: [number],
+    name: 'unexpected',
+    operations: [number],
     text: `a poll returned the value ${value} at offset ${offset} of key ${key}, which nobody sent`,
   }));
 }
@@ -94,8 +108,11 @@ function lostIn({ key, sent, polled }: Log): readonly Finding[] {
   const values = new Set(polled.map(({ value }) => value));
   const lost = sent.filter(({ offset, value }) => offset < last.offset && !values.has(value));
   if (lost.length === 0) return [];
-  return [{
-    name: 'lost write', operations: [...lost.slice(0, 5).map(({ number }) => number), last.number],
-    text: `nobody polled ${enumerated(lost.map(messageText), 'the acknowledged value', 'acknowledged values')} of key ${key}, but offset ${last.offset} was polled`,
-  }];
+  return [
+    {
+      name: 'lost write',
+      operations: [...lost.slice(0, 5).map(({ number }) => number), last.number],
+      text: `nobody polled ${enumerated(lost.map(messageText), 'the acknowledged value', 'acknowledged values')} of key ${key}, but offset ${last.offset} was polled`,
+    },
+  ];
 }

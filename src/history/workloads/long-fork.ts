@@ -25,13 +25,26 @@ function judgeLongFork(recording: Recording): WorkloadVerdict {
   for (const number of ['read', 'txn'].flatMap((name) => numbersOf(recording, name, wasAnswered))) {
     const { told, answer } = at(recording.operations, number);
     const accesses = Array.isArray(told) ? told : [];
-    if (!accesses.every(isAccess)) return { type: 'refused', problem: historyProblem(answer?.line ?? 0, 'a read must return a list such as [[:r 1 nil] [:r 2 1]]', dataText(told ?? null)) };
+    if (!accesses.every(isAccess))
+      return {
+        type: 'refused',
+        problem: historyProblem(
+          answer?.line ?? 0,
+          'a read must return a list such as [[:r 1 nil] [:r 2 1]]',
+          dataText(told ?? null),
+        ),
+      };
     const reads = accesses.filter(([type]) => ['r', 'read'].includes(wordOf(type) ?? ''));
     const name = reads.map(keyOf).sort().join('\n');
     const found = reads.filter(([, , value]) => value !== null && value !== undefined);
     addTo(groups, name, { number, seen: new Set(found.map(keyOf)) });
     const strange = found.find((read) => written.size > 0 && written.get(keyOf(read)) !== dataText(read[2] ?? null));
-    if (strange !== undefined) findings.push({ name: 'unwritten value', text: `a read returned ${dataText(strange[2] ?? null)} for ${keyOf(strange)}, which nobody wrote`, operations: [number] });
+    if (strange !== undefined)
+      findings.push({
+        name: 'unwritten value',
+        text: `a read returned ${dataText(strange[2] ?? null)} for ${keyOf(strange)}, which nobody wrote`,
+        operations: [number],
+      });
   }
   return { type: 'judged', findings: [...findings, ...[...groups.values()].flatMap(forkIn)] };
 }
@@ -41,7 +54,8 @@ function writtenValues({ operations }: Recording): ReadonlyMap<string, string> {
   const values = new Map<string, string>();
   for (const { asked } of operations) {
     for (const step of isList(asked) ? asked : []) {
-      if (isAccess(step) && ['w', 'write'].includes(wordOf(step[0]) ?? '')) values.set(keyOf(step), dataText(step[2] ?? null));
+      if (isAccess(step) && ['w', 'write'].includes(wordOf(step[0]) ?? ''))
+        values.set(keyOf(step), dataText(step[2] ?? null));
     }
   }
   return values;
@@ -59,7 +73,13 @@ function forkIn(reads: readonly GroupRead[]): readonly Finding[] {
     const missed = before === undefined ? undefined : [...before.seen].find((key) => !next.seen.has(key));
     if (before === undefined || missed === undefined) continue;
     const other = [...next.seen].find((key) => !before.seen.has(key)) ?? '';
-    return [{ name: 'long fork', text: `one read saw the write of ${missed} and not that of ${other}, the other read saw the opposite`, operations: [before.number, next.number] }];
+    return [
+      {
+        name: 'long fork',
+        text: `one read saw the write of ${missed} and not that of ${other}, the other read saw the opposite`,
+        operations: [before.number, next.number],
+      },
+    ];
   }
   return [];
 }

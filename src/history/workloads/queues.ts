@@ -7,7 +7,18 @@ import { addTo } from '../../base/maps.ts';
 import { dataText, itemsOf } from '../formats/data.ts';
 import { historyProblem } from '../formats/history-problem.ts';
 import type { Recording } from '../formats/recording.ts';
-import { enumerated, enumeratedWith, type Finding, HAS, identity, numbersOf, WAS, wasAnswered, type Workload, type WorkloadVerdict } from './workload.ts';
+import {
+  enumerated,
+  enumeratedWith,
+  type Finding,
+  HAS,
+  identity,
+  numbersOf,
+  WAS,
+  wasAnswered,
+  type Workload,
+  type WorkloadVerdict,
+} from './workload.ts';
 
 export const queue: Workload = { operations: ['enqueue', 'dequeue'], judge: judgeQueue };
 export const totalQueue: Workload = { operations: ['enqueue', 'dequeue', 'drain'], judge: judgeTotalQueue };
@@ -31,8 +42,18 @@ function judgeQueue({ operations, events }: Recording): WorkloadVerdict {
     const count = inside.get(value) ?? 0;
     const before = past.get(value);
     if (count > 0) inside.set(value, count - 1);
-    else if (before !== undefined) findings.push({ name: 'duplicate', text: `${value} was dequeued more often than it was enqueued`, operations: [...before, number] });
-    else findings.push({ name: 'unexpected', text: `${value} was dequeued, but nobody had enqueued it`, operations: [number] });
+    else if (before !== undefined)
+      findings.push({
+        name: 'duplicate',
+        text: `${value} was dequeued more often than it was enqueued`,
+        operations: [...before, number],
+      });
+    else
+      findings.push({
+        name: 'unexpected',
+        text: `${value} was dequeued, but nobody had enqueued it`,
+        operations: [number],
+      });
     before?.push(number);
   }
   return { type: 'judged', findings };
@@ -58,18 +79,47 @@ function judgeTotalQueue(recording: Recording): WorkloadVerdict {
   for (const number of numbersOf(recording, 'drain', wasAnswered)) {
     const { told, answer } = at(operations, number);
     const items = told === null ? [] : itemsOf(told);
-    if (items === null) return { type: 'refused', problem: historyProblem(answer?.line ?? 0, 'a drain must return a list', dataText(told ?? null)) };
+    if (items === null)
+      return {
+        type: 'refused',
+        problem: historyProblem(answer?.line ?? 0, 'a drain must return a list', dataText(told ?? null)),
+      };
     for (const item of items) addTo(dequeued, identity(item), number);
   }
   const lost = surplus(acknowledged, dequeued);
   const unexpected = [...dequeued].filter(([value]) => !attempted.has(value));
   const repeated = surplus(dequeued, attempted).filter(([value]) => attempted.has(value));
-  const remarks = repeated.length === 0 ? [] : [`${enumerated(repeated.map(([value]) => value), 'the value', 'values')} came out more than once, which this model allows`];
-  const isOpen = (name: string): readonly number[] => numbersOf(recording, name, ({ result }) => result === 'info' || result === null);
-  const findings = [...finding('lost', lost, WAS, 'acknowledged and never came out'), ...finding('unexpected', unexpected, ['came', 'came'], 'out without having been enqueued')];
+  const remarks =
+    repeated.length === 0
+      ? []
+      : [
+          `${enumerated(
+            repeated.map(([value]) => value),
+            'the value',
+            'values',
+          )} came out more than once, which this model allows`,
+        ];
+  const isOpen = (name: string): readonly number[] =>
+    numbersOf(recording, name, ({ result }) => result === 'info' || result === null);
+  const findings = [
+    ...finding('lost', lost, WAS, 'acknowledged and never came out'),
+    ...finding('unexpected', unexpected, ['came', 'came'], 'out without having been enqueued'),
+  ];
   // Operations without a result may have removed the values.
-  if (unexpected.length === 0 && lost.length > 0 && (isOpen('drain').length > 0 || lost.length <= isOpen('dequeue').length)) {
-    return { type: 'unknown', reason: `${enumeratedWith(HAS, lost.map(([value]) => value), 'the value', 'values')} not come out, but operations without a result may have taken ${lost.length === 1 ? 'it' : 'them'}` };
+  if (
+    unexpected.length === 0 &&
+    lost.length > 0 &&
+    (isOpen('drain').length > 0 || lost.length <= isOpen('dequeue').length)
+  ) {
+    return {
+      type: 'unknown',
+      reason: `${enumeratedWith(
+        HAS,
+        lost.map(([value]) => value),
+        'the value',
+        'values',
+      )} not come out, but operations without a result may have taken ${lost.length === 1 ? 'it' : 'them'}`,
+    };
   }
   return { type: 'judged', findings, remarks };
 }
@@ -79,8 +129,18 @@ function surplus(bag: Bag, other: Bag): readonly (readonly [string, readonly num
   return [...bag].filter(([value, numbers]) => numbers.length > (other.get(value)?.length ?? 0));
 }
 
-function finding(name: string, values: readonly (readonly [string, readonly number[]])[], verb: readonly [string, string], what: string): readonly Finding[] {
+function finding(
+  name: string,
+  values: readonly (readonly [string, readonly number[]])[],
+  verb: readonly [string, string],
+  what: string,
+): readonly Finding[] {
   if (values.length === 0) return [];
-  const text = `${enumeratedWith(verb, values.map(([value]) => value), 'the value', 'values')} ${what}`;
+  const text = `${enumeratedWith(
+    verb,
+    values.map(([value]) => value),
+    'the value',
+    'values',
+  )} ${what}`;
   return [{ name, text, operations: values.slice(0, 5).flatMap(([, numbers]) => numbers.slice(0, 1)) }];
 }

@@ -13,6 +13,10 @@ function judgeUniqueIds(recording: Recording): WorkloadVerdict {
     addTo(seen, id, number);
   }
   const repeated = [...seen].filter(([, numbers]) => numbers.length > 1);
-  const findings = repeated.map(([id, operations]): Finding => ({ name: 'duplicate', text: `${id} was generated ${operations.length} times`, operations }));
+  const findings = repeated.map(([id, operations]): Finding => ({
+    name: 'duplicate',
+    text: `${id} was generated ${operations.length} times`,
+    operations,
+  }));
   return { type: 'judged', findings };
 }

@@ -25,7 +25,11 @@ export interface Finding {
 }
 
 export type WorkloadVerdict =
-  | { readonly type: 'judged'; readonly findings: readonly Finding[]; /** Remarks that are not violations. */ readonly remarks?: readonly string[] }
+  | {
+      readonly type: 'judged';
+      readonly findings: readonly Finding[];
+      /** Remarks that are not violations. */ readonly remarks?: readonly string[];
+    }
   /** The history does not contain enough information. */
   | { readonly type: 'unknown'; readonly reason: string }
   | { readonly type: 'refused'; readonly problem: HistoryProblem };
@@ -42,7 +46,10 @@ export interface Workload {
  * Returns the positions of the call and the answer of each operation among all events, or -1 if there is
  * none.
  */
-export function placesOf({ operations, events }: Recording): { readonly calls: readonly number[]; readonly answers: readonly number[] } {
+export function placesOf({ operations, events }: Recording): {
+  readonly calls: readonly number[];
+  readonly answers: readonly number[];
+} {
   const calls = ints(operations.length, -1);
   const answers = ints(operations.length, -1);
   for (const [place, event] of events.entries()) {
@@ -53,9 +60,14 @@ export function placesOf({ operations, events }: Recording): { readonly calls: r
 }
 
 /** Returns the indexes of the operations with this name, in the order of their calls. */
-export function numbersOf({ operations }: Recording, name: string, isWanted: (operation: RecordedOperation) => boolean = () => true): readonly number[] {
+export function numbersOf(
+  { operations }: Recording,
+  name: string,
+  isWanted: (operation: RecordedOperation) => boolean = () => true,
+): readonly number[] {
   const numbers: number[] = [];
-  for (const [number, operation] of operations.entries()) if (operation.name === name && isWanted(operation)) numbers.push(number);
+  for (const [number, operation] of operations.entries())
+    if (operation.name === name && isWanted(operation)) numbers.push(number);
   return numbers;
 }
 
@@ -74,12 +86,19 @@ export const WAS = ['was', 'were'] as const;
 export const HAS = ['has', 'have'] as const;
 
 /** Returns the values with the matching verb form, as the beginning of a sentence. */
-export function enumeratedWith(verb: readonly [one: string, many: string], values: readonly string[], one: string, many: string): string {
+export function enumeratedWith(
+  verb: readonly [one: string, many: string],
+  values: readonly string[],
+  one: string,
+  many: string,
+): string {
   return `${enumerated(values, one, many)} ${verb[values.length === 1 ? 0 : 1]}`;
 }
 
 /** Lists values as in `3 elements: 1, 2, 3`. If there are many, lists only the first ones. */
 export function enumerated(values: readonly string[], one: string, many: string): string {
   const shown = values.slice(0, 5).join(', ');
-  return values.length === 1 ? `${one} ${shown}` : `${values.length} ${many}: ${shown}${values.length > 5 ? ', ...' : ''}`;
+  return values.length === 1
+    ? `${one} ${shown}`
+    : `${values.length} ${many}: ${shown}${values.length > 5 ? ', ...' : ''}`;
 }

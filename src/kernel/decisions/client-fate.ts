@@ -39,15 +39,22 @@ const drawn: Pick<FateDecision, 'draw' | 'idle'> = {
     const duplicateDelayUs = delayUs * (1 << doublings);
     return { lost: follows(word, 0x6a09e667, lossPpm), delayUs, duplicated, duplicateDelayUs };
   },
-  idle: ({ latency: { medianUs } }) =>
-    ({ lost: false, delayUs: medianUs, duplicated: false, duplicateDelayUs: medianUs }),
+  idle: ({ latency: { medianUs } }) => ({
+    lost: false,
+    delayUs: medianUs,
+    duplicated: false,
+    duplicateDelayUs: medianUs,
+  }),
 };
 
 const requestLost = part('request', 'lost');
 const requestDelay = delay('request');
 const requestDuplicated = part('request', 'duplicated');
 const duplicateDelay: NamedValue = {
-  subject: 'client or probe', name: (n) => `request/${n}/duplicateDelay`, range: time, isNoExample: true,
+  subject: 'client or probe',
+  name: (n) => `request/${n}/duplicateDelay`,
+  range: time,
+  isNoExample: true,
   describe: (value, parts) =>
     `the duplicate of the ${parts.nth} request ${of('request', parts)} arrives ${duration(Number(value))} later`,
 };
@@ -67,29 +74,41 @@ const answerDelay = delay('answer');
 
 export const answerFate: FateDecision = {
   ...drawn,
-  settle: (fate, fix) =>
-    ({ ...fate, lost: fix(answerLost, fate.lost), delayUs: fix(answerDelay, fate.delayUs) }),
+  settle: (fate, fix) => ({ ...fate, lost: fix(answerLost, fate.lost), delayUs: fix(answerDelay, fate.delayUs) }),
 };
 
 export const clientFateValues: readonly NamedValue[] = [
-  requestDelay, answerDelay, requestLost, answerLost, requestDuplicated, duplicateDelay,
+  requestDelay,
+  answerDelay,
+  requestLost,
+  answerLost,
+  requestDuplicated,
+  duplicateDelay,
 ];
 
 type What = 'request' | 'answer';
 
 function part(what: What, name: 'lost' | 'duplicated'): NamedValue {
   return {
-    subject: 'client or probe', name: (n) => `${what}/${n}/${name}`, range: flag, isNoExample: true,
-    describe: (value, parts) => `the ${parts.nth} ${what} ${of(what, parts)} ${
-      name === 'lost' ? `is ${value === true ? '' : 'not '}lost` : `arrives ${value === true ? 'twice' : 'once'}`}`,
+    subject: 'client or probe',
+    name: (n) => `${what}/${n}/${name}`,
+    range: flag,
+    isNoExample: true,
+    describe: (value, parts) =>
+      `the ${parts.nth} ${what} ${of(what, parts)} ${
+        name === 'lost' ? `is ${value === true ? '' : 'not '}lost` : `arrives ${value === true ? 'twice' : 'once'}`
+      }`,
   };
 }
 
 function delay(what: What): NamedValue {
   return {
-    subject: 'client or probe', name: (n) => `${what}/${n}/delay`, range: time, isNoExample: what === 'answer',
+    subject: 'client or probe',
+    name: (n) => `${what}/${n}/delay`,
+    range: time,
+    isNoExample: what === 'answer',
     describe: (value, parts) =>
-      (parts['client'] === '0' ? `the ${parts.nth} ${what} ${of(what, parts)} takes ${duration(Number(value))}` : null),
+      parts['client'] === '0' ? `the ${parts.nth} ${what} ${of(what, parts)} takes ${duration(Number(value))}` : null,
   };
 }
 

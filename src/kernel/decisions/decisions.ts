@@ -17,12 +17,23 @@ import { timeout } from './timeout.ts';
 import { tornRecord } from './torn-record.ts';
 
 const namedValues: readonly NamedValue[] = [
-  ...fateValues, syncTime, survivingRecords, missingRecord, tornRecord, damagedRecord, timeout, nodeSeed,
-  pace, nextOperation, ...clientFateValues,
+  ...fateValues,
+  syncTime,
+  survivingRecords,
+  missingRecord,
+  tornRecord,
+  damagedRecord,
+  timeout,
+  nodeSeed,
+  pace,
+  nextOperation,
+  ...clientFateValues,
 ];
 
 /** The name of each subject as a pattern, what its decisions call a kind, and an example. */
-const SUBJECTS: { readonly [subject in NamedValue['subject']]: readonly [pattern: string, kind: string, example: string] } = {
+const SUBJECTS: {
+  readonly [subject in NamedValue['subject']]: readonly [pattern: string, kind: string, example: string];
+} = {
   'link': ['net/(?<from>\\d+)>(?<to>\\d+)', '(?<message>[^/]+)', 'net/1>2'],
   'disk': ['disk/(?<node>\\d+)', '', 'disk/1'],
   'timer': ['timer/(?<node>\\d+)', '(?<timer>.+)', 'timer/1'],
@@ -55,10 +66,12 @@ export const readName = nameReader(namedValues);
 
 /** Examples of names, for a system with these kinds of messages and timers. */
 export function exampleNames(messages: readonly string[], timers: readonly string[]): readonly string[] {
-  return namedValues.filter(({ isNoExample }) => isNoExample !== true).map((named) => {
-    const kind = named.subject === 'timer' ? timers[0] ?? 'timer' : messages[0] ?? 'message';
-    return `${SUBJECTS[named.subject][2]}/${named.name(1, kind)}`;
-  });
+  return namedValues
+    .filter(({ isNoExample }) => isNoExample !== true)
+    .map((named) => {
+      const kind = named.subject === 'timer' ? (timers[0] ?? 'timer') : (messages[0] ?? 'message');
+      return `${SUBJECTS[named.subject][2]}/${named.name(1, kind)}`;
+    });
 }
 
 /** Half a sentence, such as `the 3rd appendEntries from node 1 to node 2 is lost`. */

@@ -36,8 +36,13 @@ export const messageFate: CombinedDecision<MessageOdds, Fate> = {
     drawn.duplicateDelayUs = drawn.duplicated ? delayFrom(mix32(word ^ 0x1f83d9ab), odds.latency) : drawn.delayUs;
     return drawn;
   },
-  idle: ({ latency: { medianUs } }) =>
-    ({ lost: false, fragile: true, delayUs: medianUs, duplicated: false, duplicateDelayUs: medianUs }),
+  idle: ({ latency: { medianUs } }) => ({
+    lost: false,
+    fragile: true,
+    delayUs: medianUs,
+    duplicated: false,
+    duplicateDelayUs: medianUs,
+  }),
   settle: (fate, fix) => ({
     lost: fix(lost, fate.lost),
     fragile: fix(fragile, fate.fragile),
@@ -48,18 +53,31 @@ export const messageFate: CombinedDecision<MessageOdds, Fate> = {
 };
 
 const lost = part('lost', flag, (value, message) => `${message} is ${value === true ? '' : 'not '}lost`);
-const fragile = part('fragile', flag, (value, message) =>
-  `${message} is ${value === true ? 'lost' : 'delivered later'} if its link is cut while it is on its way`);
+const fragile = part(
+  'fragile',
+  flag,
+  (value, message) =>
+    `${message} is ${value === true ? 'lost' : 'delivered later'} if its link is cut while it is on its way`,
+);
 const delay = part('delay', time, (value, message) => `${message} takes ${duration(Number(value))} to arrive`);
-const duplicated = part('duplicated', flag, (value, message) => `${message} arrives ${value === true ? 'twice' : 'once'}`);
-const duplicateDelay = part('duplicateDelay', time, (value, message) =>
-  `the duplicate of ${message} arrives ${duration(Number(value))} later`);
+const duplicated = part(
+  'duplicated',
+  flag,
+  (value, message) => `${message} arrives ${value === true ? 'twice' : 'once'}`,
+);
+const duplicateDelay = part(
+  'duplicateDelay',
+  time,
+  (value, message) => `the duplicate of ${message} arrives ${duration(Number(value))} later`,
+);
 
 export const fateValues = [lost, fragile, delay, duplicated, duplicateDelay];
 
 function part(what: string, range: z.ZodType, tell: (value: Json, message: string) => string): NamedValue {
   return {
-    subject: 'link', name: (n, kind) => `${kind}/${n}/${what}`, range,
+    subject: 'link',
+    name: (n, kind) => `${kind}/${n}/${what}`,
+    range,
     describe: (value, { from = '', to = '', message = '', ordinal = '' }) =>
       tell(value, messageName(`${from}>${to}/${message}/${ordinal}`)),
     isNoExample: what !== 'lost' && what !== 'delay',

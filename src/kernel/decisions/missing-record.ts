@@ -19,7 +19,12 @@ export const missingRecord: Decision<Gap, number> = {
     return isMissing && survivors > 1 ? position : 0;
   },
   idle: () => 0,
-  subject: 'disk', name: (n) => `crash/${n}/missing`, range: wholeNumber, isNoExample: true,
-  describe: (value, parts) => (value === 0 ? `the ${parts.nth} crash of node ${parts.node} leaves no gap in its journal`
-    : `the ${parts.nth} crash of node ${parts.node} loses the ${nth(Number(value))} unsynced record, but keeps the next one`),
+  subject: 'disk',
+  name: (n) => `crash/${n}/missing`,
+  range: wholeNumber,
+  isNoExample: true,
+  describe: (value, parts) =>
+    value === 0
+      ? `the ${parts.nth} crash of node ${parts.node} leaves no gap in its journal`
+      : `the ${parts.nth} crash of node ${parts.node} loses the ${nth(Number(value))} unsynced record, but keeps the next one`,
 };

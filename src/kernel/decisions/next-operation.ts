@@ -9,5 +9,7 @@ import type { Decision } from './decision.ts';
 export const nextOperation: Decision<(draw: Draw) => Json | null, Json> = {
   draw: (streams, make) => make(streams.apart('operation')),
   idle: (make) => make({ below: () => 0, chance: () => false }),
-  subject: 'client', name: (n) => `operation/${n}`, range: null,
+  subject: 'client',
+  name: (n) => `operation/${n}`,
+  range: null,
 };

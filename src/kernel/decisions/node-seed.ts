@@ -14,7 +14,8 @@ export const nodeSeed: Decision<NodeId, number> = {
   draw: ({ stream }) => stream.between(LOWEST_SEED, HIGHEST_SEED),
   /** The place of the node, from which the protocol derives values in the order of the nodes. */
   idle: (node, { nodes }) => nodes.indexOf(node),
-  subject: 'node', name: (n) => `seed/${n}`,
+  subject: 'node',
+  name: (n) => `seed/${n}`,
   range: z.int('must be a whole number from 0 to 4294967295').min(0).max(HIGHEST_SEED),
   describe: (value, { nth, node }) => `node ${node} has the random seed ${Number(value)} after its ${nth} start`,
 };

@@ -4,7 +4,4 @@
 import { drawnLatency, type LatencyDecision } from './latency.ts';
 import { time } from './ranges.ts';
 
-export const pace: LatencyDecision = {
-  ...drawnLatency,
-  subject: 'client', name: (n) => `pace/${n}`, range: time,
-};
+export const pace: LatencyDecision = { ...drawnLatency, subject: 'client', name: (n) => `pace/${n}`, range: time };

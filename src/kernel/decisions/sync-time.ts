@@ -7,6 +7,8 @@ import { time } from './ranges.ts';
 
 export const syncTime: LatencyDecision = {
   ...drawnLatency,
-  subject: 'disk', name: (n) => `sync/${n}/time`, range: time,
+  subject: 'disk',
+  name: (n) => `sync/${n}/time`,
+  range: time,
   describe: (value, { nth, node }) => `the ${nth} sync of node ${node} takes ${duration(Number(value))}`,
 };

@@ -9,10 +9,13 @@ const fields = { node: target };
 
 export const bitRot: FaultType<typeof fields, 'bit-rot'> = {
   fields,
-  inject: (world, { node }, nodeOf) => { world.digest.word(world.process(nodeOf(node)).disk.rot()); },
+  inject: (world, { node }, nodeOf) => {
+    world.digest.word(world.process(nodeOf(node)).disk.rot());
+  },
   describe: ({ node }, words) => `damage a synced record on the disk of ${words.node(node)}`,
   drawSeries: [
-    'bit-rot', (random, at) => random.crashAfter({ at, type: 'bitRot', node: random.node() }),
+    'bit-rot',
+    (random, at) => random.crashAfter({ at, type: 'bitRot', node: random.node() }),
     // A cluster that has lost most of its disks for good can show nothing more.
     (nodes) => Math.max(1, Math.floor((nodes.length - 1) / 3)),
   ],

@@ -13,13 +13,22 @@ export const blockingDisk: FaultType<typeof fields, 'blocking-disk'> = {
   inject(world, { node, blockUs, forUs }, nodeOf) {
     const { disk } = world.process(nodeOf(node));
     disk.blockUs += blockUs;
-    world.endLater(forUs, () => { disk.blockUs -= blockUs; });
+    world.endLater(forUs, () => {
+      disk.blockUs -= blockUs;
+    });
   },
-  heal: (world) => { for (const { disk } of world.processes) disk.blockUs = 0; },
+  heal: (world) => {
+    for (const { disk } of world.processes) disk.blockUs = 0;
+  },
   describe: ({ node, blockUs, forUs }, words) =>
     `block ${words.node(node)} for ${duration(blockUs)} at each write${lasting(forUs)}`,
-  draw: ['blocking-disk', (random) => ({
-    type: 'blockingDisk', node: random.node(), forUs: random.span(2),
-    blockUs: 1 + random.stream.below(random.reactionUs),
-  })],
+  draw: [
+    'blocking-disk',
+    (random) => ({
+      type: 'blockingDisk',
+      node: random.node(),
+      forUs: random.span(2),
+      blockUs: 1 + random.stream.below(random.reactionUs),
+    }),
+  ],
 };

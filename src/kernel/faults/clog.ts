@@ -13,17 +13,24 @@ export const clog: FaultType<typeof fields, 'clog' | 'stalling-links'> = {
   inject(world, { from, to, forUs }, nodeOf) {
     closeLinks(world, 'clogs', linkBetween(world, nodeOf(from), nodeOf(to)), forUs);
   },
-  describe: ({ from, to, forUs }, words) => `hold back messages from ${words.node(from)} to ${words.node(to)}${lasting(forUs)}`,
+  describe: ({ from, to, forUs }, words) =>
+    `hold back messages from ${words.node(from)} to ${words.node(to)}${lasting(forUs)}`,
   sentence: ({ from, to, forUs }, words) =>
     `messages from ${words.node(from)} to ${words.node(to)} are held back for ${duration(forUs)}`,
   separates: separated,
   script: ({ from, to, forUs }) => ['clog', from, to, inMs(forUs)],
   draw: ['clog', (random) => ({ type: 'clog', from: random.node(), to: random.node(), forUs: random.span(3) })],
   /** Some links stall and recover, each at its own time, as TCP connections do. */
-  drawSeries: ['stalling-links', (random, atUs) => {
-    const { nodes, stream } = random;
-    const share = stream.pick([200_000, 500_000]);
-    return nodes.flatMap((from) => nodes.filter((to) => to !== from && stream.chance(share)).map((to) =>
-      ({ at: atUs + random.span(2), type: 'clog', from, to, forUs: random.span(2) })));
-  }],
+  drawSeries: [
+    'stalling-links',
+    (random, atUs) => {
+      const { nodes, stream } = random;
+      const share = stream.pick([200_000, 500_000]);
+      return nodes.flatMap((from) =>
+        nodes
+          .filter((to) => to !== from && stream.chance(share))
+          .map((to) => ({ at: atUs + random.span(2), type: 'clog', from, to, forUs: random.span(2) })),
+      );
+    },
+  ],
 };

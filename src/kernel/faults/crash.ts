@@ -23,14 +23,17 @@ export const crash: FaultType<typeof fields, 'crash' | 'rolling-restart'> = {
   script: ({ node, downUs }, { survivors, torn }) => ['crash', node, { downMs: inMs(downUs), keeps: survivors, torn }],
   draw: ['crash', (random) => ({ type: 'crash', node: random.node(), downUs: random.span() })],
   /** Restarts one node after the other. The next one crashes when the last is back, or some time later. */
-  drawSeries: ['rolling-restart', (random, atUs) => {
-    const restUs = random.stream.pick([0, 0, random.shortSpan(), random.span()]);
-    let nextUs = atUs;
-    return random.shuffled().map((node): TimedFault => {
-      const downUs = random.shortSpan();
-      const fault = { at: nextUs, type: 'crash', node, downUs } as const;
-      nextUs += downUs + restUs;
-      return fault;
-    });
-  }],
+  drawSeries: [
+    'rolling-restart',
+    (random, atUs) => {
+      const restUs = random.stream.pick([0, 0, random.shortSpan(), random.span()]);
+      let nextUs = atUs;
+      return random.shuffled().map((node): TimedFault => {
+        const downUs = random.shortSpan();
+        const fault = { at: nextUs, type: 'crash', node, downUs } as const;
+        nextUs += downUs + restUs;
+        return fault;
+      });
+    },
+  ],
 };

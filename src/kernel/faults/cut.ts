@@ -13,10 +13,11 @@ export const cut: FaultType<typeof fields, 'one-way-cut'> = {
   inject(world, { from, to, forUs }, nodeOf) {
     closeLinks(world, 'blocks', linkBetween(world, nodeOf(from), nodeOf(to)), forUs);
   },
-  describe: ({ from, to, forUs }, words) => `cut the link from ${words.node(from)} to ${words.node(to)}${lasting(forUs)}`,
-  sentence: ({ from, to, forUs }, words) => `the link from ${words.node(from)} to ${words.node(to)} is cut${lasting(forUs)}`,
+  describe: ({ from, to, forUs }, words) =>
+    `cut the link from ${words.node(from)} to ${words.node(to)}${lasting(forUs)}`,
+  sentence: ({ from, to, forUs }, words) =>
+    `the link from ${words.node(from)} to ${words.node(to)} is cut${lasting(forUs)}`,
   separates: separated,
   script: ({ from, to, forUs }) => ['cut', from, to, { forMs: inMs(forUs) }],
-  draw: ['one-way-cut', (random) =>
-    ({ type: 'cut', from: random.node(), to: random.node(), forUs: random.span(2) })],
+  draw: ['one-way-cut', (random) => ({ type: 'cut', from: random.node(), to: random.node(), forUs: random.span(2) })],
 };

@@ -9,7 +9,9 @@ const fields = { message };
 
 export const deliver: FaultType<typeof fields> = {
   fields,
-  inject: (world, fault) => { world.network.deliver(fault.message, world.nowUs); },
+  inject: (world, fault) => {
+    world.network.deliver(fault.message, world.nowUs);
+  },
   describe: (fault) => `deliver ${messageName(fault.message)}`,
   sentence: () => null,
   shownBy: 'always',

@@ -9,9 +9,11 @@ const fields = { node: target, ppm: driftPpm };
 
 export const drift: FaultType<typeof fields, 'drift'> = {
   fields,
-  inject: (world, { node, ppm }, nodeOf) => { world.process(nodeOf(node)).clock.setDrift(ppm, world.nowUs); },
-  describe: ({ node, ppm }, words) => `let the clock of ${words.node(node)} run ${Math.abs(ppm)} ppm ${ppm < 0 ? 'slow' : 'fast'}`,
+  inject: (world, { node, ppm }, nodeOf) => {
+    world.process(nodeOf(node)).clock.setDrift(ppm, world.nowUs);
+  },
+  describe: ({ node, ppm }, words) =>
+    `let the clock of ${words.node(node)} run ${Math.abs(ppm)} ppm ${ppm < 0 ? 'slow' : 'fast'}`,
   script: ({ node, ppm }) => ['drift', node, ppm],
-  draw: ['drift', (random) =>
-    ({ type: 'drift', node: random.node(), ppm: random.stream.between(-100_000, 100_000) })],
+  draw: ['drift', (random) => ({ type: 'drift', node: random.node(), ppm: random.stream.between(-100_000, 100_000) })],
 };

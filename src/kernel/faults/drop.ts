@@ -9,7 +9,9 @@ const fields = { message };
 
 export const drop: FaultType<typeof fields> = {
   fields,
-  inject: (world, fault) => { world.network.drop(fault.message); },
+  inject: (world, fault) => {
+    world.network.drop(fault.message);
+  },
   describe: (fault) => `drop ${messageName(fault.message)}`,
   sentence: () => null,
   shownBy: 'undelivered',

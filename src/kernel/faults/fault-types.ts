@@ -32,11 +32,32 @@ import { stallDisk } from './stall-disk.ts';
 import { syncError } from './sync-error.ts';
 
 export const faultTypes = {
-  crash, restart, retire, pause,
-  partition, cut, isolate, heal, clog, clogNode, lag,
-  slowDisk, stallDisk, blockingDisk, fullDisk, syncError, bitRot, lyingSync, loseDisk, silentCorruption,
-  drift, jump, fireTimer,
-  request, deliver, drop,
+  crash,
+  restart,
+  retire,
+  pause,
+  partition,
+  cut,
+  isolate,
+  heal,
+  clog,
+  clogNode,
+  lag,
+  slowDisk,
+  stallDisk,
+  blockingDisk,
+  fullDisk,
+  syncError,
+  bitRot,
+  lyingSync,
+  loseDisk,
+  silentCorruption,
+  drift,
+  jump,
+  fireTimer,
+  request,
+  deliver,
+  drop,
 };
 
 /** A list of types, with the fields of each left open. */

@@ -26,12 +26,12 @@ function lengthOf(value: unknown): number {
 }
 
 /** The values that have these schemas. */
-export type ValuesOf<Schemas> =
-  & { readonly [name in Exclude<keyof Schemas, OptionalIn<Schemas>>]: z.output<Schemas[name]> }
-  & { readonly [name in OptionalIn<Schemas>]?: z.output<Schemas[name]> };
+export type ValuesOf<Schemas> = {
+  readonly [name in Exclude<keyof Schemas, OptionalIn<Schemas>>]: z.output<Schemas[name]>;
+} & { readonly [name in OptionalIn<Schemas>]?: z.output<Schemas[name]> };
 
 type OptionalIn<Schemas> = {
-  [name in keyof Schemas]: Schemas[name] extends z.ZodExactOptional ? name : never
+  [name in keyof Schemas]: Schemas[name] extends z.ZodExactOptional ? name : never;
 }[keyof Schemas];
 
 /** Any JSON. The system checks it. */
@@ -43,6 +43,9 @@ export const node = count(0, MAX_NODE);
 export const target: z.ZodType<Target> = z.union([node, z.literal('subject')], {
   error: `must be the number of a node (up to ${MAX_NODE}), or "subject" in a triggered fault`,
 });
-export const message = z.string().max(300).regex(/^[1-9]\d*>[1-9]\d*\/[^/]+\/[1-9]\d*(\/copy)?$/, {
-  error: 'must name a message by its link, type and number, such as "1>2/appendEntries/3"',
-});
+export const message = z
+  .string()
+  .max(300)
+  .regex(/^[1-9]\d*>[1-9]\d*\/[^/]+\/[1-9]\d*(\/copy)?$/, {
+    error: 'must name a message by its link, type and number, such as "1>2/appendEntries/3"',
+  });

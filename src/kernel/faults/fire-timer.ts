@@ -15,6 +15,8 @@ export const fireTimer: FaultType<typeof fields, 'fire-timer'> = {
   describe: ({ node, timer }, words) => `fire the ${timer} timer of ${words.node(node)}`,
   sentence: ({ node, timer }, words) => `the ${timer} timer of ${words.node(node)} fires`,
   shownBy: 'consequences',
-  draw: ['fire-timer', (random) =>
-    ({ type: 'fireTimer', node: random.node(), timer: random.stream.pick(random.timers) })],
+  draw: [
+    'fire-timer',
+    (random) => ({ type: 'fireTimer', node: random.node(), timer: random.stream.pick(random.timers) }),
+  ],
 };

@@ -15,13 +15,19 @@ export const fullDisk: FaultType<typeof fields, 'full-disk'> = {
     const { disk } = world.process(nodeOf(node));
     disk.fills++;
     disk.fullDownUs = downUs;
-    world.endLater(forUs, () => { disk.fills--; });
+    world.endLater(forUs, () => {
+      disk.fills--;
+    });
   },
-  heal: (world) => { for (const { disk } of world.processes) disk.fills = 0; },
+  heal: (world) => {
+    for (const { disk } of world.processes) disk.fills = 0;
+  },
   describe({ node, forUs, downUs }, words) {
     const down = downUs === undefined ? '' : ` for ${duration(downUs)}`;
     return `fill the disk of ${words.node(node)}${lasting(forUs)} (each write crashes the node${down})`;
   },
-  draw: ['full-disk', (random) =>
-    ({ type: 'fullDisk', node: random.node(), forUs: random.span(2), downUs: random.shortSpan() })],
+  draw: [
+    'full-disk',
+    (random) => ({ type: 'fullDisk', node: random.node(), forUs: random.span(2), downUs: random.shortSpan() }),
+  ],
 };

@@ -6,7 +6,9 @@ import type { FaultType } from './fault-type.ts';
 
 export const heal: FaultType = {
   fields: {},
-  inject: (world) => { world.healFaults(); },
+  inject: (world) => {
+    world.healFaults();
+  },
   describe: () => 'heal all links and disks',
   sentence: () => 'all links and disks heal',
   script: () => ['heal'],

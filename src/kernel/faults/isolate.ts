@@ -28,8 +28,10 @@ function describe({ node, mates, forUs }: ValuesOf<typeof fields>, words: FaultW
   const isolated = node === 'subject' ? subject : node;
   const group = isolated === null ? [] : isolatedGroup(isolated, mates, nodes);
   const neighbours = mates === 0 ? '' : ` and the ${mates < 0 ? 'previous' : 'next'} ${Math.abs(mates)}`;
-  const parts = group.length === 0 ? `${words.node(node)}${neighbours} | all other nodes`
-    : sides([group, nodes.filter((each) => !group.includes(each))]);
+  const parts =
+    group.length === 0
+      ? `${words.node(node)}${neighbours} | all other nodes`
+      : sides([group, nodes.filter((each) => !group.includes(each))]);
   return `network partition${lasting(forUs)}: ${parts}`;
 }
 

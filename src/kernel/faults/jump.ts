@@ -9,9 +9,13 @@ const fields = { node: target, byUs: count(-MAX_US, MAX_US) };
 
 export const jump: FaultType<typeof fields, 'jump'> = {
   fields,
-  inject: (world, { node, byUs }, nodeOf) => { world.process(nodeOf(node)).clock.jump(byUs); },
+  inject: (world, { node, byUs }, nodeOf) => {
+    world.process(nodeOf(node)).clock.jump(byUs);
+  },
   describe: ({ node, byUs }, words) =>
     `set the wall clock of ${words.node(node)} ${duration(Math.abs(byUs))} ${byUs < 0 ? 'back' : 'forward'}`,
-  draw: ['jump', (random) =>
-    ({ type: 'jump', node: random.node(), byUs: random.stream.between(-10, 10) * random.reactionUs })],
+  draw: [
+    'jump',
+    (random) => ({ type: 'jump', node: random.node(), byUs: random.stream.between(-10, 10) * random.reactionUs }),
+  ],
 };

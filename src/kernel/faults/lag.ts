@@ -14,10 +14,14 @@ export const lag: FaultType<typeof fields> = {
   inject(world, { from, to, extraUs, forUs }, nodeOf) {
     for (const link of linkBetween(world, nodeOf(from), nodeOf(to))) {
       link.extraUs += extraUs;
-      world.endLater(forUs, () => { link.extraUs -= extraUs; });
+      world.endLater(forUs, () => {
+        link.extraUs -= extraUs;
+      });
     }
   },
-  heal: (world) => { for (const link of world.network.all) link.extraUs = 0; },
+  heal: (world) => {
+    for (const link of world.network.all) link.extraUs = 0;
+  },
   describe: ({ from, to, extraUs, forUs }, words) =>
     `delay messages from ${words.node(from)} to ${words.node(to)} by ${duration(extraUs)}${lasting(forUs)}`,
   sentence: ({ from, to, extraUs, forUs }, words) =>

@@ -17,12 +17,18 @@ export const loseDisk: FaultType<typeof fields, 'lost-disk'> = {
     process.refused = false;
     world.restart(process, world.nowUs + downUs);
   },
-  describe: ({ node, downUs }, words) => `replace the disk of ${words.node(node)} with an empty one${restarting(downUs)}`,
+  describe: ({ node, downUs }, words) =>
+    `replace the disk of ${words.node(node)} with an empty one${restarting(downUs)}`,
   /** One node, or up to half of the nodes and one more, one after the other. */
-  drawSeries: ['lost-disk', (random, atUs) => {
-    const count = random.stream.pick([1, 1, 1 + Math.floor(random.nodes.length / 2)]);
-    return random.shuffled().slice(0, count).map((node) =>
-      ({ at: atUs + random.shortSpan(), type: 'loseDisk', node, downUs: random.shortSpan() }));
-  }],
+  drawSeries: [
+    'lost-disk',
+    (random, atUs) => {
+      const count = random.stream.pick([1, 1, 1 + Math.floor(random.nodes.length / 2)]);
+      return random
+        .shuffled()
+        .slice(0, count)
+        .map((node) => ({ at: atUs + random.shortSpan(), type: 'loseDisk', node, downUs: random.shortSpan() }));
+    },
+  ],
   fixed: true,
 };

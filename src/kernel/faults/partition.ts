@@ -15,7 +15,15 @@ const fields = { groups: list(MAX_NODES, list(MAX_NODES, target)), forUs: micros
 export const partition: FaultType<typeof fields, 'partition'> = {
   fields,
   inject(world, { groups, forUs }, nodeOf) {
-    closeLinks(world, 'blocks', linksBetween(world, groups.map((group) => group.map(nodeOf))), forUs);
+    closeLinks(
+      world,
+      'blocks',
+      linksBetween(
+        world,
+        groups.map((group) => group.map(nodeOf)),
+      ),
+      forUs,
+    );
   },
   describe,
   sentence: describe,

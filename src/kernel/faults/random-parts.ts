@@ -33,8 +33,10 @@ export function randomParts(stream: Stream, { nodes, timers, reactionUs }: Fault
     return some.map(() => at(rest.splice(stream.below(rest.length), 1), 0));
   };
   /** Damage to a disk shows only when its node restarts, so the node crashes a little later. */
-  const crashAfter = (damage: TimedFault & { readonly node: NodeId }): readonly TimedFault[] =>
-    [damage, { at: damage.at + span(), type: 'crash', node: damage.node, downUs: shortSpan() }];
+  const crashAfter = (damage: TimedFault & { readonly node: NodeId }): readonly TimedFault[] => [
+    damage,
+    { at: damage.at + span(), type: 'crash', node: damage.node, downUs: shortSpan() },
+  ];
   const node = (): NodeId => stream.pick(nodes);
   return { stream, nodes, timers, reactionUs, node, span, shortSpan, shuffled, crashAfter };
 }

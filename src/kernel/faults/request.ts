@@ -31,7 +31,9 @@ export const request: FaultType<typeof fields> = {
   },
   sentence({ node, command, client }, words) {
     const what = `to ${words.command(command)}`;
-    return client === undefined ? `${words.node(node)} is asked ${what}` : `client ${client} asks ${words.node(node)} ${what}`;
+    return client === undefined
+      ? `${words.node(node)} is asked ${what}`
+      : `client ${client} asks ${words.node(node)} ${what}`;
   },
   shownBy: 'consequences',
   fixed: true,

@@ -20,6 +20,10 @@ export const retire: FaultType<typeof fields, 'permanent-failure'> = {
   sentence: ({ node }, words) => `${words.node(node)} is shut down for good`,
   shownBy: 'retired',
   /** A member fails for good. If more nodes did, the others might be unable to form a majority. */
-  drawSeries: ['permanent-failure', (random, at) => [{ at, type: 'retire', node: random.node() }], (nodes) => (nodes.length > 2 ? 1 : 0)],
+  drawSeries: [
+    'permanent-failure',
+    (random, at) => [{ at, type: 'retire', node: random.node() }],
+    (nodes) => (nodes.length > 2 ? 1 : 0),
+  ],
   fixed: true,
 };

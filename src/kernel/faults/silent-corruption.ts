@@ -15,6 +15,9 @@ export const silentCorruption: FaultType<typeof fields, 'silent-corruption'> = {
     if (corrupt !== undefined) world.digest.word(world.process(nodeOf(node)).disk.damage(corrupt));
   },
   describe: ({ node }, words) => `change a synced record on the disk of ${words.node(node)}, with a valid checksum`,
-  drawSeries: ['silent-corruption', (random, at) => random.crashAfter({ at, type: 'silentCorruption', node: random.node() })],
+  drawSeries: [
+    'silent-corruption',
+    (random, at) => random.crashAfter({ at, type: 'silentCorruption', node: random.node() }),
+  ],
   fixed: true,
 };

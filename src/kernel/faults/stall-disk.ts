@@ -15,9 +15,13 @@ export const stallDisk: FaultType<typeof fields, 'stalled-disk'> = {
   inject(world, { node, forUs }, nodeOf) {
     const { disk } = world.process(nodeOf(node));
     disk.stalls++;
-    world.endLater(forUs, () => { setStalls(world, disk, disk.stalls - 1); });
+    world.endLater(forUs, () => {
+      setStalls(world, disk, disk.stalls - 1);
+    });
   },
-  heal: (world) => { for (const { disk } of world.processes) setStalls(world, disk, 0); },
+  heal: (world) => {
+    for (const { disk } of world.processes) setStalls(world, disk, 0);
+  },
   describe: ({ node, forUs }, words) => `stall the disk of ${words.node(node)}${lasting(forUs)}`,
   draw: ['stalled-disk', (random) => ({ type: 'stallDisk', node: random.node(), forUs: random.span(2) })],
 };

@@ -11,8 +11,12 @@ const fields = { node: target, downUs: micros.exactOptional() };
 
 export const syncError: FaultType<typeof fields, 'sync-error'> = {
   fields,
-  inject: (world, { node, downUs }, nodeOf) => { world.process(nodeOf(node)).disk.error = { downUs }; },
-  heal: (world) => { for (const { disk } of world.processes) disk.error = null; },
+  inject: (world, { node, downUs }, nodeOf) => {
+    world.process(nodeOf(node)).disk.error = { downUs };
+  },
+  heal: (world) => {
+    for (const { disk } of world.processes) disk.error = null;
+  },
   describe: ({ node, downUs }, words) => `let the next sync of ${words.node(node)} fail${restarting(downUs)}`,
   draw: ['sync-error', (random) => ({ type: 'syncError', node: random.node(), downUs: random.span() })],
 };

@@ -8,7 +8,12 @@ const PIXELS_TO_A_TICK = 110;
 const HALF_LABEL = 28;
 
 export function drawAxis(surface: Surface, { geometry, palette, view }: Scene): void {
-  const { width, height, window: { fromUs, toUs }, lanesTop } = geometry;
+  const {
+    width,
+    height,
+    window: { fromUs, toUs },
+    lanesTop,
+  } = geometry;
   const room = Math.max(2, Math.round((width - GUTTER) / PIXELS_TO_A_TICK));
   const ticks = scaleLinear([fromUs, toUs], [0, 1]).ticks(room);
   surface.font = FONT_SMALL;
@@ -38,7 +43,7 @@ function drawNames(surface: Surface, { geometry, palette }: Pick<Scene, 'geometr
   surface.fillStyle = palette.muted;
   surface.font = FONT_SMALL;
   const { clients, clientRow } = geometry;
-  const middle = yOfClient(geometry, clients[0] ?? 0) + clients.length * clientRow / 2;
+  const middle = yOfClient(geometry, clients[0] ?? 0) + (clients.length * clientRow) / 2;
   surface.fillText('clients', GUTTER - 12, middle);
 }
 

@@ -15,7 +15,10 @@ import type { LeftOut, Scene, Surface } from './scene.ts';
 import { clipTo } from './shapes.ts';
 
 export function drawScene(surface: Surface, scene: Scene): LeftOut {
-  const { geometry: { width, height }, palette } = scene;
+  const {
+    geometry: { width, height },
+    palette,
+  } = scene;
   surface.fillStyle = palette.panel;
   surface.fillRect(0, 0, width, height);
   drawAxis(surface, scene);

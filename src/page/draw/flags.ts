@@ -10,13 +10,28 @@ import { type Corner, fillPolygon, strokeCircle } from './shapes.ts';
 
 /** The minimum distance between two symbols of the same type in pixels. Closer ones are left out. */
 const APART = 5;
-const DIAMOND: readonly Corner[] = [[0, -5], [5, 0], [0, 5], [-5, 0]];
-const BOLT: readonly Corner[] = [[1.5, -6], [-3.5, 1], [-0.5, 1], [-1.5, 6], [3.5, -1], [0.5, -1]];
+const DIAMOND: readonly Corner[] = [
+  [0, -5],
+  [5, 0],
+  [0, 5],
+  [-5, 0],
+];
+const BOLT: readonly Corner[] = [
+  [1.5, -6],
+  [-3.5, 1],
+  [-0.5, 1],
+  [-1.5, 6],
+  [3.5, -1],
+  [0.5, -1],
+];
 
 export function drawFlags(surface: Surface, { view, geometry, palette }: Scene): void {
   const { landmarks } = view;
   const { window } = geometry;
-  const first = firstNotBefore(landmarks.map(({ timeUs }) => timeUs), window.fromUs);
+  const first = firstNotBefore(
+    landmarks.map(({ timeUs }) => timeUs),
+    window.fromUs,
+  );
   const lastX = new Map<Landmark['type'], number>();
   for (const landmark of landmarks.slice(first)) {
     if (landmark.timeUs > window.toUs) break;
@@ -28,24 +43,33 @@ export function drawFlags(surface: Surface, { view, geometry, palette }: Scene):
   drawViolations(surface, landmarks, geometry, palette);
 }
 
-function drawFlag(
-  surface: Surface, { type }: Landmark, x: number, { flagsTop }: Geometry, palette: Palette,
-): void {
+function drawFlag(surface: Surface, { type }: Landmark, x: number, { flagsTop }: Geometry, palette: Palette): void {
   const y = flagsTop + 9;
   switch (type) {
-    case 'election': { fillPolygon(surface, x, y, DIAMOND, palette.roles.leader.fill); return; }
-    case 'fault': { fillPolygon(surface, x, y, BOLT, palette.doubtful); return; }
-    case 'crash': { fillPolygon(surface, x, y, BOLT, palette.bad); return; }
-    case 'restart': { strokeCircle(surface, x, y, 3.2, palette.good, 1.6); return; }
+    case 'election': {
+      fillPolygon(surface, x, y, DIAMOND, palette.roles.leader.fill);
+      return;
+    }
+    case 'fault': {
+      fillPolygon(surface, x, y, BOLT, palette.doubtful);
+      return;
+    }
+    case 'crash': {
+      fillPolygon(surface, x, y, BOLT, palette.bad);
+      return;
+    }
+    case 'restart': {
+      strokeCircle(surface, x, y, 3.2, palette.good, 1.6);
+      return;
+    }
     case 'commit':
-    case 'violation': return;
+    case 'violation':
+      return;
   }
 }
 
 /** Draws a line for each violation, from the last to the first. Leaves out labels that would overlap. */
-function drawViolations(
-  surface: Surface, landmarks: readonly Landmark[], geometry: Geometry, palette: Palette,
-): void {
+function drawViolations(surface: Surface, landmarks: readonly Landmark[], geometry: Geometry, palette: Palette): void {
   const { width, height, flagsTop } = geometry;
   surface.font = FONT_SMALL;
   surface.textAlign = 'left';

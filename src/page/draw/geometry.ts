@@ -32,11 +32,19 @@ export function leastHeight(nodes: number, clients: number): number {
 }
 
 export function layOut(
-  width: number, height: number, window: TimeWindow, nodes: readonly NodeId[], clients: readonly number[],
+  width: number,
+  height: number,
+  window: TimeWindow,
+  nodes: readonly NodeId[],
+  clients: readonly number[],
 ): Geometry {
   const top = headHeight(clients.length);
   return {
-    width, height, window, nodes, clients,
+    width,
+    height,
+    window,
+    nodes,
+    clients,
     flagsTop: AXIS_HEIGHT,
     clientRow: clientRow(clients.length),
     clientsTop: AXIS_HEIGHT + FLAGS_HEIGHT,
@@ -54,11 +62,11 @@ function headHeight(clients: number): number {
 }
 
 export function xOf({ window: { fromUs, toUs }, width }: Geometry, timeUs: Micros): number {
-  return GUTTER + (timeUs - fromUs) / (toUs - fromUs) * (width - GUTTER);
+  return GUTTER + ((timeUs - fromUs) / (toUs - fromUs)) * (width - GUTTER);
 }
 
 export function timeAt({ window: { fromUs, toUs }, width }: Geometry, x: number): Micros {
-  return fromUs + (x - GUTTER) / (width - GUTTER) * (toUs - fromUs);
+  return fromUs + ((x - GUTTER) / (width - GUTTER)) * (toUs - fromUs);
 }
 
 /** Returns the vertical centre of a node's band, or null if the node is hidden. */

@@ -47,8 +47,9 @@ function eventNear({ view, geometry }: Scene, x: number, y: number): Hit | null 
   if (node === null || Math.abs(y - (yOf(geometry, node) ?? 0)) > BAND / 2 + 2) return null;
   const first = firstNotBefore(view.events.timeUs, timeAt(geometry, x - NEAR));
   const stop = firstAfter(view.events.timeUs, timeAt(geometry, x + NEAR));
-  const events = Array.from({ length: Math.max(0, stop - first) }, (_, i) => first + i)
-    .filter((event) => event > 0 && at(view.events.node, event) === node);
+  const events = Array.from({ length: Math.max(0, stop - first) }, (_, i) => first + i).filter(
+    (event) => event > 0 && at(view.events.node, event) === node,
+  );
   const distanceOf = (event: number): number => Math.abs(xOf(geometry, at(view.events.timeUs, event)) - x);
   const event = nearest(events, Infinity, distanceOf);
   return event === null ? null : { type: 'event', event };
@@ -81,7 +82,9 @@ function spanAt({ index, geometry }: Scene, x: number, y: number): Hit | null {
   if (node === null) return null;
   const timeUs = timeAt(geometry, x);
   const span = index.nodeSpans.get(node)?.lastAt(timeUs) ?? null;
-  return span === null ? null : { type: 'span', span, cuts: index.cuts.at(timeUs).filter(({ nodes }) => nodes.includes(node)) };
+  return span === null
+    ? null
+    : { type: 'span', span, cuts: index.cuts.at(timeUs).filter(({ nodes }) => nodes.includes(node)) };
 }
 
 function distanceTo({ x1, y1, x2, y2 }: Line, x: number, y: number): number {

@@ -15,11 +15,22 @@ const DENSITY_HEIGHT = 7;
 /** The width of a column of the density, in pixels. */
 const COLUMN = 2;
 /** Triangles that point down and up. */
-const TIMER: readonly Corner[] = [[-3, -4], [3, -4], [0, 1.5]];
-const START: readonly Corner[] = [[-4.5, 6], [4.5, 6], [0, -2.25]];
+const TIMER: readonly Corner[] = [
+  [-3, -4],
+  [3, -4],
+  [0, 1.5],
+];
+const START: readonly Corner[] = [
+  [-4.5, 6],
+  [4.5, 6],
+  [0, -2.25],
+];
 
 export function drawMarks(surface: Surface, scene: Scene): void {
-  const { view, geometry: { window } } = scene;
+  const {
+    view,
+    geometry: { window },
+  } = scene;
   const first = Math.max(1, firstNotBefore(view.events.timeUs, window.fromUs));
   const stop = firstAfter(view.events.timeUs, window.toUs);
   if (stop - first > MOST_MARKS) drawDensity(surface, scene, first, stop);
@@ -40,16 +51,32 @@ function drawMark(surface: Surface, scene: Scene, event: number, kind: EventKind
   const x = xOf(geometry, at(view.events.timeUs, event));
   surface.globalAlpha = slice === null || slice.has(event) ? 1 : 0.12;
   switch (kind) {
-    case 'timer': { fillPolygon(surface, x, y - BAND / 2, TIMER, palette.ink); return; }
-    case 'disk': { square(surface, x, y + BAND / 2 - 1, palette.muted); return; }
+    case 'timer': {
+      fillPolygon(surface, x, y - BAND / 2, TIMER, palette.ink);
+      return;
+    }
+    case 'disk': {
+      square(surface, x, y + BAND / 2 - 1, palette.muted);
+      return;
+    }
     case 'request':
-    case 'client': { dot(surface, x, y - BAND / 2 - 5, palette.accent, palette.panel); return; }
-    case 'boot': { fillPolygon(surface, x, y + BAND / 2 + 7, START, palette.good); return; }
-    case 'crash': { strokeLines(surface, crossAt(x, y, 5, 6), palette.bad, 2.2); return; }
+    case 'client': {
+      dot(surface, x, y - BAND / 2 - 5, palette.accent, palette.panel);
+      return;
+    }
+    case 'boot': {
+      fillPolygon(surface, x, y + BAND / 2 + 7, START, palette.good);
+      return;
+    }
+    case 'crash': {
+      strokeLines(surface, crossAt(x, y, 5, 6), palette.bad, 2.2);
+      return;
+    }
     case 'message':
     case 'start':
     case 'fault':
-    case 'phase': return;
+    case 'phase':
+      return;
   }
 }
 

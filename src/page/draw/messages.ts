@@ -22,7 +22,12 @@ interface DrawnTravel {
 }
 
 export function drawMessages(surface: Surface, scene: Scene): LeftOut {
-  const { index, geometry: { window }, filter, palette } = scene;
+  const {
+    index,
+    geometry: { window },
+    filter,
+    palette,
+  } = scene;
   const leftOut = new Map<string, number>();
   surface.lineCap = 'round';
   for (const [family, travels] of index.travels) {
@@ -35,9 +40,7 @@ export function drawMessages(surface: Surface, scene: Scene): LeftOut {
   return leftOut;
 }
 
-function drawFamily(
-  surface: Surface, scene: Scene, travels: SpanIndex<Travel>, count: number, colour: string,
-): void {
+function drawFamily(surface: Surface, scene: Scene, travels: SpanIndex<Travel>, count: number, colour: string): void {
   const { geometry, palette, slice } = scene;
   const lines: DrawnTravel[] = [];
   travels.visit(geometry.window.fromUs, geometry.window.toUs, (travel) => {
@@ -47,10 +50,16 @@ function drawFamily(
   const full = count > 900 ? 0.4 : count > MOST_HEADS ? 0.65 : 0.95;
   for (const answers of [true, false]) {
     for (const strength of STRENGTHS) {
-      const batch = lines
-        .filter(({ travel }) => isAnswer(travel.type) === answers && strengthOf(travel, slice) === strength);
+      const batch = lines.filter(
+        ({ travel }) => isAnswer(travel.type) === answers && strengthOf(travel, slice) === strength,
+      );
       surface.globalAlpha = strength * full;
-      strokeLines(surface, batch.map(({ line }) => line), colour, answers ? 0.8 : 1.35);
+      strokeLines(
+        surface,
+        batch.map(({ line }) => line),
+        colour,
+        answers ? 0.8 : 1.35,
+      );
       if (strength === FAINT) continue;
       if (count <= MOST_HEADS) drawHeads(surface, batch, colour);
       drawCrosses(surface, batch, palette.bad);
@@ -91,8 +100,8 @@ export function lineOf(geometry: Geometry, travel: Travel): Line | null {
   const toY = yOf(geometry, to);
   if (fromY === null || toY === null) return null;
   const down = Math.sign(toY - fromY);
-  const y1 = fromY + down * BAND / 2;
-  const y2 = toY - down * BAND / 2;
+  const y1 = fromY + (down * BAND) / 2;
+  const y2 = toY - (down * BAND) / 2;
   const x1 = xOf(geometry, sentUs);
   const x2 = xOf(geometry, endUs);
   const reach = reachOf(travel);
@@ -106,7 +115,11 @@ export function drawHead(surface: Surface, { x1, y1, x2, y2 }: Line, colour: str
   const [dx, dy] = [(x2 - x1) / length, (y2 - y1) / length];
   const [baseX, baseY] = [x2 - dx * size, y2 - dy * size];
   const [asideX, asideY] = [-dy * size * 0.42, dx * size * 0.42];
-  const corners = [[x2, y2], [baseX + asideX, baseY + asideY], [baseX - asideX, baseY - asideY]] as const;
+  const corners = [
+    [x2, y2],
+    [baseX + asideX, baseY + asideY],
+    [baseX - asideX, baseY - asideY],
+  ] as const;
   fillPolygon(surface, 0, 0, corners, colour);
 }
 

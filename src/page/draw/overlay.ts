@@ -12,9 +12,7 @@ import { drawHead, lineOf } from './messages.ts';
 import type { Scene, Surface } from './scene.ts';
 import { clipTo, fillPolygon, strokeCircle, strokeLines } from './shapes.ts';
 
-export function drawOverlay(
-  surface: Surface, scene: Scene, position: Position, hovered: Travel | null,
-): void {
+export function drawOverlay(surface: Surface, scene: Scene, position: Position, hovered: Travel | null): void {
   const { geometry, palette, view, index, filter } = scene;
   const { width, height } = geometry;
   surface.clearRect(0, 0, width, height);
@@ -26,7 +24,17 @@ export function drawOverlay(
   const x = xOf(geometry, position.timeUs);
   surface.fillStyle = palette.accent;
   surface.fillRect(Math.round(x) - 0.75, 18, 1.5, height - 18);
-  fillPolygon(surface, x, 13, [[-5, 0], [5, 0], [0, 7]], palette.accent);
+  fillPolygon(
+    surface,
+    x,
+    13,
+    [
+      [-5, 0],
+      [5, 0],
+      [0, 7],
+    ],
+    palette.accent,
+  );
   const cause = at(view.events.cause, position.event);
   if (cause > 0) circle(surface, scene, cause, 1.2, 5);
   if (position.event > 0) circle(surface, scene, position.event, 2.2, 6.5);

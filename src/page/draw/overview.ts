@@ -9,16 +9,15 @@ type Size = Pick<Geometry, 'width' | 'height'>;
 
 const RULE_HEIGHT = 6;
 
-export function drawOverview(
-  surface: Surface, { view, palette }: Pick<Scene, 'view' | 'palette'>, size: Size,
-): void {
+export function drawOverview(surface: Surface, { view, palette }: Pick<Scene, 'view' | 'palette'>, size: Size): void {
   const { width, height } = size;
   surface.clearRect(0, 0, width, height);
   drawActivity(surface, view, palette.faint, size);
-  const x = (timeUs: number): number => timeUs / Math.max(1, view.endUs) * width;
+  const x = (timeUs: number): number => (timeUs / Math.max(1, view.endUs)) * width;
   surface.fillStyle = palette.roles.leader.fill;
   for (const { state, fromUs, toUs } of view.nodeSpans) {
-    if (toneOf(state) === 'leader') surface.fillRect(x(fromUs), height - RULE_HEIGHT, Math.max(1, x(toUs) - x(fromUs)), RULE_HEIGHT);
+    if (toneOf(state) === 'leader')
+      surface.fillRect(x(fromUs), height - RULE_HEIGHT, Math.max(1, x(toUs) - x(fromUs)), RULE_HEIGHT);
   }
   surface.fillStyle = palette.cut;
   let shadedTo = 0;
@@ -36,13 +35,11 @@ export function drawOverview(
 }
 
 /** Draws the number of events in each column, relative to the highest column. */
-function drawActivity(
-  surface: Surface, { events, endUs }: RunView, colour: string, { width, height }: Size,
-): void {
+function drawActivity(surface: Surface, { events, endUs }: RunView, colour: string, { width, height }: Size): void {
   const { timeUs, count } = events;
   const columns = new Float64Array(Math.ceil(width / 2) + 1);
   for (let event = 1; event < count; event++) {
-    const column = Math.floor(at(timeUs, event) / Math.max(1, endUs) * (columns.length - 1));
+    const column = Math.floor((at(timeUs, event) / Math.max(1, endUs)) * (columns.length - 1));
     columns[column] = at(columns, column) + 1;
   }
   const most = columns.reduce((a, b) => Math.max(a, b), 1);

@@ -11,9 +11,7 @@ export interface Line {
   readonly y2: number;
 }
 
-export function fillPolygon(
-  surface: Surface, x: number, y: number, corners: readonly Corner[], colour: string,
-): void {
+export function fillPolygon(surface: Surface, x: number, y: number, corners: readonly Corner[], colour: string): void {
   surface.fillStyle = colour;
   surface.beginPath();
   for (const [dx, dy] of corners) surface.lineTo(x + dx, y + dy);
@@ -21,7 +19,12 @@ export function fillPolygon(
 }
 
 export function strokeCircle(
-  surface: Surface, x: number, y: number, radius: number, colour: string, width: number,
+  surface: Surface,
+  x: number,
+  y: number,
+  radius: number,
+  colour: string,
+  width: number,
 ): void {
   surface.strokeStyle = colour;
   surface.lineWidth = width;
@@ -45,7 +48,10 @@ export function strokeLines(surface: Surface, lines: readonly Line[], colour: st
 /** Returns the lines of a cross around a position. `halfWidth` and `halfHeight` are the distances to its ends. */
 export function crossAt(x: number, y: number, halfWidth: number, halfHeight: number): readonly Line[] {
   const [x1, x2, top, bottom] = [x - halfWidth, x + halfWidth, y - halfHeight, y + halfHeight];
-  return [{ x1, y1: top, x2, y2: bottom }, { x1, y1: bottom, x2, y2: top }];
+  return [
+    { x1, y1: top, x2, y2: bottom },
+    { x1, y1: bottom, x2, y2: top },
+  ];
 }
 
 /** Restricts drawing to a rectangle, until `surface.restore` is called. */

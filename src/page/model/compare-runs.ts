@@ -15,12 +15,16 @@ export function comparedWith(view: RunView, parent: RunView, event: number): str
     const when = before.event === event ? `at ${last}` : `before ${last}`;
     return `The violation of ${before.checker} had already happened ${when}.${found === null ? '' : ` After it, ${found.checker} reports a violation too.`}`;
   }
-  if (found === null && view.outcome.verdict === 'unknown') return `This run has no verdict: ${view.outcome.unknown ?? ''}.`;
+  if (found === null && view.outcome.verdict === 'unknown')
+    return `This run has no verdict: ${view.outcome.unknown ?? ''}.`;
   if (before === null) return found === null ? 'This run passes too.' : `This run fails: ${found.checker}.`;
-  if (after.some(({ signature }) => signature === before.signature)) return `This run fails in the same way: ${before.checker}.`;
+  if (after.some(({ signature }) => signature === before.signature))
+    return `This run fails in the same way: ${before.checker}.`;
   if (found === null) return `This run passes: ${before.checker} reports nothing.`;
   const isKnown = parent.violations.some(({ signature }) => signature === found.signature);
-  return isKnown ? `This run still violates ${found.checker}, but not ${before.checker}.` : `This run fails in another way: ${found.checker}.`;
+  return isKnown
+    ? `This run still violates ${found.checker}, but not ${before.checker}.`
+    : `This run fails in another way: ${found.checker}.`;
 }
 
 /** Returns the first violation of the class `outcome` or `client`, or else the first of class `rule`. */

@@ -26,5 +26,8 @@ export function familyOf({ type, background }: Travel): string {
 
 /** Returns the name for users: "append entries" for `appendEntries`. */
 export function nameOfFamily(family: string): string {
-  return family.replaceAll(/([a-z\d])([A-Z])/g, (_, before: string, after: string) => `${before} ${after.toLowerCase()}`);
+  return family.replaceAll(
+    /([a-z\d])([A-Z])/g,
+    (_, before: string, after: string) => `${before} ${after.toLowerCase()}`,
+  );
 }

@@ -18,8 +18,13 @@ export type LoadedRun =
   | { readonly ok: false; readonly problem: string };
 
 const pageData = z.strictObject({
-  case: z.unknown(), recording: z.string().nullable(), code: z.string().exactOptional(), wasm: z.string().exactOptional(),
-  withoutCode: z.string().exactOptional(), command: z.string(), digest: z.string(),
+  case: z.unknown(),
+  recording: z.string().nullable(),
+  code: z.string().exactOptional(),
+  wasm: z.string().exactOptional(),
+  withoutCode: z.string().exactOptional(),
+  command: z.string(),
+  digest: z.string(),
 });
 
 export async function loadRun(page: Document): Promise<LoadedRun> {
@@ -29,7 +34,7 @@ export async function loadRun(page: Document): Promise<LoadedRun> {
     const data = pageData.parse(JSON.parse(text));
     if (data.recording === null) return ran(data);
     const view = unpackRecording(await unpacked(data.recording).json());
-    return { ok: true, data, view, ...await loadOwnSystem(await ownCode(data), view) };
+    return { ok: true, data, view, ...(await loadOwnSystem(await ownCode(data), view)) };
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     return { ok: false, problem: `The data in this page cannot be shown: ${reason}` };
@@ -48,7 +53,9 @@ function ran(data: PageData): LoadedRun {
 
 async function ownCode({ code, wasm, withoutCode }: PageData): Promise<OwnCode> {
   if (code !== undefined) return { type: 'module', code };
-  return wasm === undefined ? { type: 'none', reason: withoutCode } : { type: 'wasm', bytes: await unpacked(wasm).arrayBuffer() };
+  return wasm === undefined
+    ? { type: 'none', reason: withoutCode }
+    : { type: 'wasm', bytes: await unpacked(wasm).arrayBuffer() };
 }
 
 /** Decodes data that was compressed with gzip and encoded in base64. */

@@ -11,10 +11,15 @@ export function logWindow(pictures: readonly NodePicture[], count: number): numb
 export function changesOf(before: NodePicture | null, after: NodePicture | null): readonly string[] {
   if (before === null || after === null || before === after) return [];
   const plain = [
-    ['role', before.role, after.role], ['term', before.term, after.term], ['vote', before.votedFor, after.votedFor],
-    ['leader', before.leader, after.leader], ['last index', before.lastIndex, after.lastIndex],
-    ['durable', before.durableIndex, after.durableIndex], ['commit', before.commitIndex, after.commitIndex],
-    ['applied', before.appliedIndex, after.appliedIndex], ['snapshot', before.snapshotIndex, after.snapshotIndex],
+    ['role', before.role, after.role],
+    ['term', before.term, after.term],
+    ['vote', before.votedFor, after.votedFor],
+    ['leader', before.leader, after.leader],
+    ['last index', before.lastIndex, after.lastIndex],
+    ['durable', before.durableIndex, after.durableIndex],
+    ['commit', before.commitIndex, after.commitIndex],
+    ['applied', before.appliedIndex, after.appliedIndex],
+    ['snapshot', before.snapshotIndex, after.snapshotIndex],
   ] as const;
   const members = [before.members, after.members].map((nodes) => nodes.join(' '));
   return [

@@ -22,16 +22,28 @@ export type OwnCode =
   /** The page contains no code. `reason` is the end of a sentence. */
   | { readonly type: 'none'; readonly reason: string | undefined };
 
-export async function loadOwnSystem(code: OwnCode, { systemName: name, testCase, outcome }: RunView): Promise<OwnSystem> {
-  if (code.type === 'none') return recorded(`This page contains a recording, but not the code of ${name}${code.reason === undefined ? '' : `, ${code.reason}`}.`);
+export async function loadOwnSystem(
+  code: OwnCode,
+  { systemName: name, testCase, outcome }: RunView,
+): Promise<OwnSystem> {
+  if (code.type === 'none')
+    return recorded(
+      `This page contains a recording, but not the code of ${name}${code.reason === undefined ? '' : `, ${code.reason}`}.`,
+    );
   try {
-    const system = code.type === 'module' ? exportedSystem(runModule(code.code), name)
-      : foreignLibrary(wasmChannel(await WebAssembly.compile(code.bytes)));
+    const system =
+      code.type === 'module'
+        ? exportedSystem(runModule(code.code), name)
+        : foreignLibrary(wasmChannel(await WebAssembly.compile(code.bytes)));
     if (run(testCase, system).digest === outcome.digest) return { system, limitation: null };
-    return recorded(`This page shows a recording, because the code of ${name} computes a different run in this browser.`);
+    return recorded(
+      `This page shows a recording, because the code of ${name} computes a different run in this browser.`,
+    );
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    return recorded(`This page shows a recording, because the code of ${name} does not work in this browser (${reason}).`);
+    return recorded(
+      `This page shows a recording, because the code of ${name} does not work in this browser (${reason}).`,
+    );
   }
 }
 
@@ -50,6 +62,11 @@ function exportedSystem(exported: unknown, name: string): System {
 
 /** The command line has checked all members of the system with this name. */
 function isSystem(candidate: unknown, name: string): candidate is System {
-  return typeof candidate === 'object' && candidate !== null && 'protocol' in candidate
-    && 'name' in candidate && candidate.name === name;
+  return (
+    typeof candidate === 'object' &&
+    candidate !== null &&
+    'protocol' in candidate &&
+    'name' in candidate &&
+    candidate.name === name
+  );
 }

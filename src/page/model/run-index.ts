@@ -6,7 +6,13 @@ import { at, unreachable } from '../../base/assert.ts';
 import { addTo } from '../../base/maps.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import type {
-  CutSpan, EventKind, LinkSpan, NodeSpan, OperationSpan, RunView, Travel,
+  CutSpan,
+  EventKind,
+  LinkSpan,
+  NodeSpan,
+  OperationSpan,
+  RunView,
+  Travel,
 } from '../../report/recording/run-view.ts';
 import type { TimeWindow } from '../state/window.ts';
 import { CLIENTS, DISKS, familyOf, TIMERS } from './kinds.ts';
@@ -66,7 +72,10 @@ export function indexRun(view: RunView): RunIndex {
  * down, but hardly all of them at all three times.
  */
 function draws(view: RunView): boolean {
-  const { nodes, events: { count } } = view;
+  const {
+    nodes,
+    events: { count },
+  } = view;
   const moments = [nodes.length, Math.floor(count / 2), count - 1];
   return moments.some((event) => nodes.some((node) => view.picture(node, event) !== null));
 }
@@ -79,26 +88,39 @@ function isUnderWay({ sentAt, arrivedAt, lost, endUs }: Travel, event: number, t
 
 function kindOfEvent(kind: EventKind): string | null {
   switch (kind) {
-    case 'timer': return TIMERS;
-    case 'disk': return DISKS;
+    case 'timer':
+      return TIMERS;
+    case 'disk':
+      return DISKS;
     case 'request':
-    case 'client': return CLIENTS;
+    case 'client':
+      return CLIENTS;
     case 'start':
     case 'message':
     case 'boot':
     case 'crash':
     case 'fault':
-    case 'phase': return null;
-    default: return unreachable(kind);
+    case 'phase':
+      return null;
+    default:
+      return unreachable(kind);
   }
 }
 
 function travelIndex(travels: readonly Travel[]): SpanIndex<Travel> {
-  return new SpanIndex(travels, ({ sentUs }) => sentUs, ({ endUs }) => endUs);
+  return new SpanIndex(
+    travels,
+    ({ sentUs }) => sentUs,
+    ({ endUs }) => endUs,
+  );
 }
 
 function lastingIndex<T extends TimeWindow>(spans: readonly T[]): SpanIndex<T> {
-  return new SpanIndex(spans, ({ fromUs }) => fromUs, ({ toUs }) => toUs);
+  return new SpanIndex(
+    spans,
+    ({ fromUs }) => fromUs,
+    ({ toUs }) => toUs,
+  );
 }
 
 function grouped<T, K>(items: readonly T[], keyOf: (item: T) => K): ReadonlyMap<K, readonly T[]> {
@@ -118,7 +140,7 @@ function effectsIn({ events: { cause: causes, count } }: RunView): RunIndex['eff
   }
   return (event, most) => {
     const found: number[] = [];
-    let effect = event === 0 ? 0 : first[event] ?? 0;
+    let effect = event === 0 ? 0 : (first[event] ?? 0);
     for (; effect !== 0 && found.length < most; effect = at(next, effect)) found.push(effect);
     return found;
   };

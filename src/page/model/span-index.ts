@@ -40,7 +40,9 @@ export class SpanIndex<T> {
   /** Returns all spans that overlap the range (both ends included), ordered by start. */
   between(fromUs: Micros, toUs: Micros): readonly T[] {
     const found: T[] = [];
-    this.visit(fromUs, toUs, (item) => { found.push(item); });
+    this.visit(fromUs, toUs, (item) => {
+      found.push(item);
+    });
     return found;
   }
 

@@ -22,7 +22,11 @@ export function runModule(code: string): unknown {
 
 function bodyOf(code: string): Body {
   const bodies: Body[] = [];
-  Object.assign(globalThis, { [RECEIVER]: (body: Body) => { bodies.push(body); } });
+  Object.assign(globalThis, {
+    [RECEIVER]: (body: Body) => {
+      bodies.push(body);
+    },
+  });
   const script = document.createElement('script');
   script.textContent = `${RECEIVER}((module, exports, require) => {${code}\n});`;
   document.head.append(script);

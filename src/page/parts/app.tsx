@@ -39,14 +39,26 @@ export function App({ first, data, system, limitation }: AppProps) {
   const [state, dispatch] = useReducer<PageState, Action>(reduce, openedAt(first));
   const run = shownRun(state);
   const palette = state.theme === 'dark' ? DARK : LIGHT;
-  useLayoutEffect(() => { wear(state.theme); }, [state.theme]);
+  useLayoutEffect(() => {
+    wear(state.theme);
+  }, [state.theme]);
   useKeys(dispatch);
   usePlaying(state.playing, dispatch);
   useAddress(state, dispatch);
-  const page = useMemo(() => ({
-    state, dispatch, run, palette, data, system, limitation,
-    record: (testCase: Case) => recordRun(testCase, present(system ?? undefined, 'a run can only continue with the code of its system')),
-  }), [state, run, palette, data, system, limitation]);
+  const page = useMemo(
+    () => ({
+      state,
+      dispatch,
+      run,
+      palette,
+      data,
+      system,
+      limitation,
+      record: (testCase: Case) =>
+        recordRun(testCase, present(system ?? undefined, 'a run can only continue with the code of its system')),
+    }),
+    [state, run, palette, data, system, limitation],
+  );
   return (
     <PageContext.Provider value={page}>
       <div class="app">
@@ -58,9 +70,16 @@ export function App({ first, data, system, limitation }: AppProps) {
           <Diagram />
           <Overview />
           <Transport />
-          <div class="moment"><Ring /><Logs /></div>
+          <div class="moment">
+            <Ring />
+            <Logs />
+          </div>
         </div>
-        <aside><EventPanel /><CausesPanel /><RunOn /></aside>
+        <aside>
+          <EventPanel />
+          <CausesPanel />
+          <RunOn />
+        </aside>
       </div>
       <Help />
     </PageContext.Provider>
@@ -105,7 +124,10 @@ function takesKeys(target: EventTarget | null, key: string): boolean {
   if (target instanceof HTMLInputElement && target.type === 'checkbox') return key === ' ';
   if (target instanceof HTMLInputElement) return target.type !== 'range';
   if (target instanceof HTMLSelectElement || target instanceof HTMLTextAreaElement) return true;
-  return key === ' ' && (target instanceof HTMLButtonElement || (target instanceof HTMLElement && target.tagName === 'SUMMARY'));
+  return (
+    key === ' ' &&
+    (target instanceof HTMLButtonElement || (target instanceof HTMLElement && target.tagName === 'SUMMARY'))
+  );
 }
 
 function usePlaying(playing: boolean, dispatch: (action: Action) => void): void {
@@ -129,7 +151,9 @@ function useAddress(state: PageState, dispatch: (action: Action) => void): void 
   const first = useRef(position);
   useEffect(() => {
     if (playing || shown !== 0 || position === first.current) return undefined;
-    const timer = setTimeout(() => { history.replaceState(null, '', hashOf(position, shownRun(state).view)); }, REST_MS);
+    const timer = setTimeout(() => {
+      history.replaceState(null, '', hashOf(position, shownRun(state).view));
+    }, REST_MS);
     return () => clearTimeout(timer);
   }, [position, shown, playing]);
   useEffect(() => {

@@ -22,8 +22,14 @@ export function CausesPanel() {
       <Evidence violation={leading} />
       {others.length > 0 && (
         <details>
-          <summary>{others.length === 1 ? '1 other checker reported a violation' : `${others.length} other checkers reported violations`}</summary>
-          {others.map((violation) => <OtherViolation key={violation.checker} violation={violation} />)}
+          <summary>
+            {others.length === 1
+              ? '1 other checker reported a violation'
+              : `${others.length} other checkers reported violations`}
+          </summary>
+          {others.map((violation) => (
+            <OtherViolation key={violation.checker} violation={violation} />
+          ))}
         </details>
       )}
     </section>
@@ -31,21 +37,39 @@ export function CausesPanel() {
 }
 
 function Steps() {
-  const { state: { sliced }, dispatch, run } = usePage();
-  const steps = useMemo(() => [...sliceOf(run) ?? []].sort((a, b) => a - b), [run]);
+  const {
+    state: { sliced },
+    dispatch,
+    run,
+  } = usePage();
+  const steps = useMemo(() => [...(sliceOf(run) ?? [])].sort((a, b) => a - b), [run]);
   return (
     <>
-      <h2>What led to the violation<span class="muted">{grouped(steps.length)} events</span></h2>
+      <h2>
+        What led to the violation<span class="muted">{grouped(steps.length)} events</span>
+      </h2>
       <label class="check">
-        <input type="checkbox" checked={sliced} onChange={() => dispatch({ type: 'toggleSlice' })} /> Show only these events in the diagram
+        <input type="checkbox" checked={sliced} onChange={() => dispatch({ type: 'toggleSlice' })} /> Show only these
+        events in the diagram
       </label>
-      <ol>{steps.slice(-MOST_STEPS).map((event) => <li key={event}><EventLink event={event} /></li>)}</ol>
+      <ol>
+        {steps.slice(-MOST_STEPS).map((event) => (
+          <li key={event}>
+            <EventLink event={event} />
+          </li>
+        ))}
+      </ol>
     </>
   );
 }
 
 function Evidence({ violation: { evidence = [] } }: { readonly violation: Violation }) {
-  return evidence.length === 0 ? null : <><h3>Evidence</h3><pre>{evidence.join('\n')}</pre></>;
+  return evidence.length === 0 ? null : (
+    <>
+      <h3>Evidence</h3>
+      <pre>{evidence.join('\n')}</pre>
+    </>
+  );
 }
 
 function OtherViolation({ violation }: { readonly violation: Violation }) {
@@ -54,8 +78,12 @@ function OtherViolation({ violation }: { readonly violation: Violation }) {
   return (
     <div class="violation">
       <p>{message}</p>
-      <p class="muted">Checker {checker}, {source}</p>
-      <button type="button" class="link" onClick={() => dispatch({ type: 'goTo', event })}>Event {grouped(event)}, at {exactTime(timeUs)}</button>
+      <p class="muted">
+        Checker {checker}, {source}
+      </p>
+      <button type="button" class="link" onClick={() => dispatch({ type: 'goTo', event })}>
+        Event {grouped(event)}, at {exactTime(timeUs)}
+      </button>
       <Evidence violation={violation} />
     </div>
   );

@@ -35,7 +35,9 @@ export function Diagram() {
   const hit = pointed?.hit ?? null;
   const isOnSomething = hit !== null && hit.type !== 'span';
   usePanZoom(stage, {
-    window: state.window, endUs: run.view.endUs, width: size.width - GUTTER,
+    window: state.window,
+    endUs: run.view.endUs,
+    width: size.width - GUTTER,
     onLook: (window) => dispatch({ type: 'look', window }),
     onPan: (share) => dispatch({ type: 'pan', share }),
   });
@@ -55,8 +57,10 @@ export function Diagram() {
         <canvas ref={standing} role="img" aria-label={descriptionOf(scene)} />
         <canvas ref={moving} aria-hidden="true" />
         <div
-          ref={stage} class={`stage${isOnSomething ? ' on-something' : ''}`}
-          style={{ left: `${GUTTER}px` }} onClick={click}
+          ref={stage}
+          class={`stage${isOnSomething ? ' on-something' : ''}`}
+          style={{ left: `${GUTTER}px` }}
+          onClick={click}
           onPointerMove={(event) => setPointed(event.buttons === 0 ? point(event) : null)}
           onPointerLeave={() => setPointed(null)}
         />
@@ -71,18 +75,30 @@ export function Diagram() {
 }
 
 function useScene(width: number, frameHeight: number): Scene {
-  const { state: { window, filter, sliced }, run, palette } = usePage();
+  const {
+    state: { window, filter, sliced },
+    run,
+    palette,
+  } = usePage();
   const nodes = useMemo(() => shownNodes(run.view, filter), [run, filter]);
   const height = Math.max(frameHeight, leastHeight(nodes.length, run.index.clients.length));
-  return useMemo(() => ({
-    view: run.view, index: run.index, palette, filter,
-    geometry: layOut(width, height, window, nodes, run.index.clients),
-    slice: sliced ? sliceOf(run) : null,
-  }), [run, palette, filter, width, height, window, nodes, sliced]);
+  return useMemo(
+    () => ({
+      view: run.view,
+      index: run.index,
+      palette,
+      filter,
+      geometry: layOut(width, height, window, nodes, run.index.clients),
+      slice: sliced ? sliceOf(run) : null,
+    }),
+    [run, palette, filter, width, height, window, nodes, sliced],
+  );
 }
 
 function useCanvases(scene: Scene) {
-  const { state: { position } } = usePage();
+  const {
+    state: { position },
+  } = usePage();
   const standing = useRef<HTMLCanvasElement>(null);
   const moving = useRef<HTMLCanvasElement>(null);
   const [leftOut, setLeftOut] = useState(NOTHING_LEFT_OUT);
@@ -113,6 +129,8 @@ function sameCounts(one: LeftOut, other: LeftOut): boolean {
 
 function descriptionOf({ view, geometry: { nodes, window } }: Scene): string {
   const ms = (us: number): string => (Math.max(0, us) / 1000).toFixed(1);
-  return `Space-time diagram of ${nodes.length} nodes, from ${ms(window.fromUs)} to ${ms(Math.min(view.endUs, window.toUs))} milliseconds. `
-    + 'The current event is described in words after it.';
+  return (
+    `Space-time diagram of ${nodes.length} nodes, from ${ms(window.fromUs)} to ${ms(Math.min(view.endUs, window.toUs))} milliseconds. ` +
+    'The current event is described in words after it.'
+  );
 }

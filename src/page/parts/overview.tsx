@@ -6,7 +6,16 @@ import { usePage } from './page-context.ts';
 import { surfaceOf, useSize } from './use-size.ts';
 
 export function Overview() {
-  const { state: { window, position, filter: { stretch } }, dispatch, run: { view }, palette } = usePage();
+  const {
+    state: {
+      window,
+      position,
+      filter: { stretch },
+    },
+    dispatch,
+    run: { view },
+    palette,
+  } = usePage();
   const frame = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const size = useSize(frame);
@@ -19,7 +28,7 @@ export function Overview() {
   const percent = (timeUs: number): string => `${100 * share(timeUs)}%`;
   const timeOf = (event: PointerEvent): number => {
     const box = frame.current?.getBoundingClientRect();
-    return box === undefined ? 0 : (event.clientX - box.left) / box.width * view.endUs;
+    return box === undefined ? 0 : ((event.clientX - box.left) / box.width) * view.endUs;
   };
   const look = (middleUs: number): void => {
     const half = widthOf(window) / 2;
@@ -35,17 +44,29 @@ export function Overview() {
   };
   return (
     <div
-      class="overview" ref={frame} title="The whole run. Drag the frame to choose what the diagram shows."
-      onPointerDown={grab} onPointerUp={() => setHeldUs(null)} onPointerCancel={() => setHeldUs(null)}
-      onPointerMove={(event) => { if (heldUs !== null) look(timeOf(event) - heldUs); }}
+      class="overview"
+      ref={frame}
+      title="The whole run. Drag the frame to choose what the diagram shows."
+      onPointerDown={grab}
+      onPointerUp={() => setHeldUs(null)}
+      onPointerCancel={() => setHeldUs(null)}
+      onPointerMove={(event) => {
+        if (heldUs !== null) look(timeOf(event) - heldUs);
+      }}
     >
       <canvas ref={canvas} aria-hidden="true" />
       {stretch !== null && (
-        <div class="overview-stretch" style={{ left: percent(stretch.fromUs), width: `${100 * (share(stretch.toUs) - share(stretch.fromUs))}%` }} />
+        <div
+          class="overview-stretch"
+          style={{ left: percent(stretch.fromUs), width: `${100 * (share(stretch.toUs) - share(stretch.fromUs))}%` }}
+        />
       )}
       <div
         class="overview-window"
-        style={{ left: percent(window.fromUs), width: `max(3px, ${100 * (share(window.toUs) - share(window.fromUs))}%)` }}
+        style={{
+          left: percent(window.fromUs),
+          width: `max(3px, ${100 * (share(window.toUs) - share(window.fromUs))}%)`,
+        }}
       />
       <div class="overview-moment" style={{ left: percent(position.timeUs) }} />
     </div>

@@ -25,18 +25,35 @@ interface Spot {
 type Spots = ReadonlyMap<NodeId, Spot>;
 
 export function Ring() {
-  const { state: { position, filter }, run } = usePage();
+  const {
+    state: { position, filter },
+    run,
+  } = usePage();
   const nodes = run.view.nodes.filter((node) => !filter.nodes.has(node));
   const spots = new Map(nodes.map((node, i) => [node, spotOf(i, nodes.length)] as const));
   const cuts = run.index.cuts.at(position.timeUs).filter(({ toUs }) => toUs > position.timeUs);
-  const travels = run.index.underWay(position.event, position.timeUs)
+  const travels = run.index
+    .underWay(position.event, position.timeUs)
     .filter((travel) => !filter.kinds.has(familyOf(travel)));
   return (
     <section class="panel ring" aria-label="The cluster at this moment">
-      <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} role="group" aria-label={`${nodes.length} nodes, ${travels.length} messages in transit`}>
-        {run.index.closedLinks.at(position.timeUs).filter(({ toUs }) => toUs > position.timeUs).map((link) => <ClosedLink key={`${link.from}>${link.to}`} link={link} spots={spots} />)}
-        {travels.slice(0, MOST).map((travel) => <Flight key={`${travel.sentAt} ${travel.to} ${travel.sentUs}`} travel={travel} spots={spots} />)}
-        {nodes.map((node) => <NodeSign key={node} node={node} spot={spots.get(node) ?? CENTER} />)}
+      <svg
+        viewBox={`0 0 ${WIDTH} ${HEIGHT}`}
+        role="group"
+        aria-label={`${nodes.length} nodes, ${travels.length} messages in transit`}
+      >
+        {run.index.closedLinks
+          .at(position.timeUs)
+          .filter(({ toUs }) => toUs > position.timeUs)
+          .map((link) => (
+            <ClosedLink key={`${link.from}>${link.to}`} link={link} spots={spots} />
+          ))}
+        {travels.slice(0, MOST).map((travel) => (
+          <Flight key={`${travel.sentAt} ${travel.to} ${travel.sentUs}`} travel={travel} spots={spots} />
+        ))}
+        {nodes.map((node) => (
+          <NodeSign key={node} node={node} spot={spots.get(node) ?? CENTER} />
+        ))}
       </svg>
       <p class="ring-note">{noteOf(travels, cuts)}</p>
     </section>
@@ -44,16 +61,27 @@ export function Ring() {
 }
 
 function noteOf(travels: readonly Travel[], cuts: readonly CutSpan[]): string {
-  const messages = travels.length === 0 ? 'No messages in transit' : travels.length === 1 ? '1 message in transit' : `${travels.length} messages in transit`;
+  const messages =
+    travels.length === 0
+      ? 'No messages in transit'
+      : travels.length === 1
+        ? '1 message in transit'
+        : `${travels.length} messages in transit`;
   return [messages, ...cuts.slice(0, 2).map(({ text }) => capitalized(text))].join('. ');
 }
 
 function NodeSign({ node, spot: { x, y } }: { readonly node: NodeId; readonly spot: Spot }) {
-  const { state: { position, node: selected }, dispatch, run } = usePage();
+  const {
+    state: { position, node: selected },
+    dispatch,
+    run,
+  } = usePage();
   const { state, term, tone } = statusOf(run, node, position);
   const isActing = node === at(run.view.events.node, position.event);
   const isSelected = node === selected;
-  const onSelect = (): void => { dispatch({ type: 'select', node: isSelected ? null : node }); };
+  const onSelect = (): void => {
+    dispatch({ type: 'select', node: isSelected ? null : node });
+  };
   const words = `Node ${node}: ${state}${term === null ? '' : `, term ${term}`}`;
   const press = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' && event.key !== ' ') return;
@@ -63,20 +91,33 @@ function NodeSign({ node, spot: { x, y } }: { readonly node: NodeId; readonly sp
   };
   return (
     <g
-      class={`node-sign tone-${tone}${isActing ? ' acting' : ''}${isSelected ? ' selected' : ''}`} role="button" tabIndex={0}
-      aria-pressed={isSelected} aria-label={words} onClick={onSelect} onKeyDown={press}
+      class={`node-sign tone-${tone}${isActing ? ' acting' : ''}${isSelected ? ' selected' : ''}`}
+      role="button"
+      tabIndex={0}
+      aria-pressed={isSelected}
+      aria-label={words}
+      onClick={onSelect}
+      onKeyDown={press}
     >
       <title>{words}</title>
       <circle class="halo" cx={x} cy={y} r={NODE + 3.5} />
       <circle class="body" cx={x} cy={y} r={NODE} />
-      <text x={x} y={y - 2.5}>{node}</text>
-      <text class="small" x={x} y={y + 10}>{tone === 'down' || tone === 'paused' ? state : term === null ? '' : `t${term}`}</text>
+      <text x={x} y={y - 2.5}>
+        {node}
+      </text>
+      <text class="small" x={x} y={y + 10}>
+        {tone === 'down' || tone === 'paused' ? state : term === null ? '' : `t${term}`}
+      </text>
     </g>
   );
 }
 
 function Flight({ travel, spots }: { readonly travel: Travel; readonly spots: Spots }) {
-  const { state: { position }, run, palette } = usePage();
+  const {
+    state: { position },
+    run,
+    palette,
+  } = usePage();
   const from = spots.get(travel.from);
   const to = spots.get(travel.to);
   if (from === undefined || to === undefined || travel.from === travel.to) return null;
@@ -91,8 +132,11 @@ function Flight({ travel, spots }: { readonly travel: Travel; readonly spots: Sp
       <title>{`${travel.type}, node ${travel.from} to node ${travel.to}`}</title>
       <line x1={start.x} y1={start.y} x2={end.x} y2={end.y} stroke={colour} class="way" />
       <line x1={start.x} y1={start.y} x2={x} y2={y} stroke={colour} class="gone" />
-      {travel.lost === null ? <circle cx={x} cy={y} r={travel.background ? 2.5 : 4} fill={colour} />
-        : <path d={`M${x - 4} ${y - 4}l8 8M${x - 4} ${y + 4}l8-8`} class="lost" />}
+      {travel.lost === null ? (
+        <circle cx={x} cy={y} r={travel.background ? 2.5 : 4} fill={colour} />
+      ) : (
+        <path d={`M${x - 4} ${y - 4}l8 8M${x - 4} ${y + 4}l8-8`} class="lost" />
+      )}
     </g>
   );
 }
@@ -125,6 +169,6 @@ function besideEachOther(from: Spot, to: Spot): { readonly start: Spot; readonly
 
 /** Returns the position of a node. The first one is at the top, and the others follow clockwise. */
 function spotOf(position: number, count: number): Spot {
-  const angle = -Math.PI / 2 + 2 * Math.PI * position / count;
+  const angle = -Math.PI / 2 + (2 * Math.PI * position) / count;
   return { x: CENTER.x + RADIUS.x * Math.cos(angle), y: CENTER.y + RADIUS.y * Math.sin(angle) };
 }

@@ -5,19 +5,31 @@ import { grouped } from './format.ts';
 import { usePage } from './page-context.ts';
 
 export function Runs() {
-  const { state: { runs, shown }, dispatch, run } = usePage();
+  const {
+    state: { runs, shown },
+    dispatch,
+    run,
+  } = usePage();
   if (runs.length === 1) return null;
-  const parent = run.origin === null ? null : runs[run.origin.parent] ?? null;
+  const parent = run.origin === null ? null : (runs[run.origin.parent] ?? null);
   return (
     <nav class="runs" aria-label="Runs">
       <div class="tabs">
         {runs.map(({ origin, view }, position) => (
-          <button key={position} type="button" aria-current={position === shown} class={view.outcome.verdict} onClick={() => dispatch({ type: 'show', run: position })}>
+          <button
+            key={position}
+            type="button"
+            aria-current={position === shown}
+            class={view.outcome.verdict}
+            onClick={() => dispatch({ type: 'show', run: position })}
+          >
             {origin === null ? 'Original run' : `${position}: ${origin.text}, after event ${grouped(origin.event)}`}
           </button>
         ))}
       </div>
-      {parent !== null && run.origin !== null && <p role="status">{comparedWith(run.view, parent.view, run.origin.event)}</p>}
+      {parent !== null && run.origin !== null && (
+        <p role="status">{comparedWith(run.view, parent.view, run.origin.event)}</p>
+      )}
       <SaveCase />
     </nav>
   );
@@ -25,15 +37,28 @@ export function Runs() {
 
 /** Saves the displayed run as a case for the command line. */
 function SaveCase() {
-  const { run: { view, origin } } = usePage();
+  const {
+    run: { view, origin },
+  } = usePage();
   const save = (): void => {
     const url = URL.createObjectURL(new Blob([formatCase(view.testCase)], { type: 'application/json' }));
     const link = document.createElement('a');
     link.href = url;
     link.download = 'changed-run.json';
     link.click();
-    setTimeout(() => { URL.revokeObjectURL(url); }, 10_000);
+    setTimeout(() => {
+      URL.revokeObjectURL(url);
+    }, 10_000);
   };
   if (origin === null) return null;
-  return <button type="button" class="save" title="Save this run as a file, for: whitewater replay changed-run.json" onClick={save}>Save as a case</button>;
+  return (
+    <button
+      type="button"
+      class="save"
+      title="Save this run as a file, for: whitewater replay changed-run.json"
+      onClick={save}
+    >
+      Save as a case
+    </button>
+  );
 }

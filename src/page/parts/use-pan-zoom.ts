@@ -32,14 +32,18 @@ export function usePanZoom(stage: RefObject<HTMLDivElement | null>, given: PanZo
   }, [stage, window, endUs, width]);
 }
 
-function attach(
-  element: HTMLDivElement | null, latest: { readonly current: PanZoom },
-): (() => void) | undefined {
+function attach(element: HTMLDivElement | null, latest: { readonly current: PanZoom }): (() => void) | undefined {
   const { width, endUs } = latest.current;
   if (element === null || width <= 0) return undefined;
   const behaviour = zoom<HTMLDivElement, unknown>()
-    .extent([[0, 0], [width, 1]])
-    .translateExtent([[0, -Infinity], [width, Infinity]])
+    .extent([
+      [0, 0],
+      [width, 1],
+    ])
+    .translateExtent([
+      [0, -Infinity],
+      [width, Infinity],
+    ])
     .scaleExtent([1, widthOf(wholeRun(endUs)) / NARROWEST_US])
     .clickDistance(4)
     .filter((event: Event) => isGesture(event))
@@ -48,12 +52,18 @@ function attach(
     });
   const selection = select<HTMLDivElement, unknown>(element);
   selection.call(behaviour).on('dblclick.zoom', null);
-  selection.on('wheel.pan', (event: WheelEvent) => {
-    if (!isSideways(event)) return;
-    event.preventDefault();
-    latest.current.onPan((event.deltaX === 0 ? event.deltaY : event.deltaX) / width);
-  }, { passive: false });
-  return () => { selection.on('.zoom', null).on('.pan', null); };
+  selection.on(
+    'wheel.pan',
+    (event: WheelEvent) => {
+      if (!isSideways(event)) return;
+      event.preventDefault();
+      latest.current.onPan((event.deltaX === 0 ? event.deltaY : event.deltaX) / width);
+    },
+    { passive: false },
+  );
+  return () => {
+    selection.on('.zoom', null).on('.pan', null);
+  };
 }
 
 /** Whether d3-zoom handles the event. One finger scrolls the page; two fingers move and zoom the diagram. */
@@ -72,12 +82,12 @@ function isSideways({ deltaX, deltaY, shiftKey, ctrlKey }: WheelEvent): boolean 
 function transformOf(window: TimeWindow, endUs: number, width: number): ZoomTransform {
   const whole = wholeRun(endUs);
   const scale = widthOf(whole) / widthOf(window);
-  const left = (window.fromUs - whole.fromUs) / widthOf(whole) * width * scale;
+  const left = ((window.fromUs - whole.fromUs) / widthOf(whole)) * width * scale;
   return zoomIdentity.translate(-left, 0).scale(scale);
 }
 
 function windowOf({ k, x }: ZoomTransform, endUs: number, width: number): TimeWindow {
   const whole = wholeRun(endUs);
-  const fromUs = whole.fromUs - x / (k * width) * widthOf(whole);
+  const fromUs = whole.fromUs - (x / (k * width)) * widthOf(whole);
   return { fromUs, toUs: fromUs + widthOf(whole) / k };
 }

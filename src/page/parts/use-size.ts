@@ -13,7 +13,9 @@ export function useSize(element: RefObject<HTMLElement | null>): Size {
   useLayoutEffect(() => {
     const watched = element.current;
     if (watched === null) return undefined;
-    const measure = (): void => { setSize({ width: watched.clientWidth, height: watched.clientHeight }); };
+    const measure = (): void => {
+      setSize({ width: watched.clientWidth, height: watched.clientHeight });
+    };
     measure();
     const observer = new ResizeObserver(measure);
     observer.observe(watched);

@@ -14,15 +14,24 @@ export function VerdictBanner() {
   return (
     <section class={`verdict ${verdict}`} aria-label="Verdict">
       <div class="sentences">
-        {leading !== null ? <ViolationSentences violation={leading} />
-          : <p class="message">{unknown === null ? 'No checker found a violation in this run.' : `This run has no verdict: ${unknown}.`}</p>}
+        {leading !== null ? (
+          <ViolationSentences violation={leading} />
+        ) : (
+          <p class="message">
+            {unknown === null ? 'No checker found a violation in this run.' : `This run has no verdict: ${unknown}.`}
+          </p>
+        )}
       </div>
       {run.origin === null && data.command !== '' && <Command text={data.command} />}
     </section>
   );
 }
 
-function ViolationSentences({ violation: { message, checker, class: severity, source, event, timeUs } }: { readonly violation: Violation }) {
+function ViolationSentences({
+  violation: { message, checker, class: severity, source, event, timeUs },
+}: {
+  readonly violation: Violation;
+}) {
   const { dispatch } = usePage();
   return (
     <>
@@ -31,7 +40,8 @@ function ViolationSentences({ violation: { message, checker, class: severity, so
         <button type="button" class="link" title="Show this moment" onClick={() => dispatch({ type: 'goTo', event })}>
           Event {grouped(event)}, at {exactTime(timeUs)}
         </button>
-        {' · '}{SEVERITIES[severity]} · Checker {checker}, {source}
+        {' · '}
+        {SEVERITIES[severity]} · Checker {checker}, {source}
       </p>
     </>
   );
@@ -43,7 +53,9 @@ function Command({ text }: { readonly text: string }) {
     <div class="command">
       <span class="muted">Replay in a terminal</span>
       <code title={text}>{text}</code>
-      <button type="button" class="copy" aria-live="polite">Copy</button>
+      <button type="button" class="copy" aria-live="polite">
+        Copy
+      </button>
     </div>
   );
 }

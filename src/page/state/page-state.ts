@@ -91,6 +91,4 @@ export const LANDMARKS: { readonly [group in LandmarkGroup]: readonly Landmark['
 };
 
 /** The available playback speeds. The slowest one shows single messages. */
-export const SPEEDS_US: readonly Micros[] = [
-  1_000, 3_000, 10_000, 30_000, 100_000, 300_000, 1_000_000, 3_000_000,
-];
+export const SPEEDS_US: readonly Micros[] = [1_000, 3_000, 10_000, 30_000, 100_000, 300_000, 1_000_000, 3_000_000];

@@ -2,7 +2,13 @@
 import { at } from '../../base/assert.ts';
 import type { Micros } from '../../protocol.ts';
 import {
-  type Action, type Filter, type PageState, type Position, SPEEDS_US, type StagedRun, type Theme,
+  type Action,
+  type Filter,
+  type PageState,
+  type Position,
+  SPEEDS_US,
+  type StagedRun,
+  type Theme,
 } from './page-state.ts';
 import { leadingViolation, nextLandmark, nextStop, sliceOf } from './stepping.ts';
 import { beginning, clampWindow, following, legibleWindow, moved, widthOf, wholeRun, zoomed } from './window.ts';
@@ -14,8 +20,17 @@ export function initialState(run: StagedRun, theme: Theme): PageState {
   const position = firstLook(run);
   const window = firstWindow(run, position);
   return {
-    runs: [run], shown: 0, position, window, playing: false, speedUs: speedFor(window),
-    filter: NOTHING_HIDDEN, sliced: false, theme, node: null, helping: false,
+    runs: [run],
+    shown: 0,
+    position,
+    window,
+    playing: false,
+    speedUs: speedFor(window),
+    filter: NOTHING_HIDDEN,
+    sliced: false,
+    theme,
+    node: null,
+    helping: false,
   };
 }
 
@@ -26,27 +41,48 @@ export function shownRun({ runs, shown }: PageState): StagedRun {
 export function reduce(state: PageState, action: Action): PageState {
   const run = shownRun(state);
   switch (action.type) {
-    case 'goTo': return atEvent(state, action.event);
-    case 'seek': return atTime(state, action.timeUs);
-    case 'step': return atEvent(state, nextStop(run, state.filter, only(state), state.position.event, action.by));
-    case 'jump': return atEvent(state, nextLandmark(run, action.to, state.position.event, action.by) ?? state.position.event);
-    case 'toEnd': return toEnd(state, action.by);
-    case 'play': return playOrPause(state);
-    case 'pass': return passed(state, action.elapsedMs);
-    case 'faster': return { ...state, speedUs: nextSpeed(state.speedUs, action.by) };
-    case 'zoom': return zoomBy(state, action.factor, action.aroundUs);
-    case 'look': return { ...state, window: clampWindow(action.window, run.view.endUs) };
-    case 'pan': return { ...state, window: moved(state.window, action.share * widthOf(state.window), run.view.endUs) };
-    case 'wholeRun': return { ...state, window: wholeRun(run.view.endUs) };
-    case 'toggleNode': return filtered(state, { nodes: toggled(state.filter.nodes, action.node) });
-    case 'toggleKind': return filtered(state, { kinds: toggled(state.filter.kinds, action.kind) });
-    case 'stretch': return filtered(state, { stretch: action.window });
-    case 'toggleSlice': return { ...state, sliced: !state.sliced && leadingViolation(run) !== null };
-    case 'toggleTheme': return { ...state, theme: state.theme === 'dark' ? 'light' : 'dark' };
-    case 'toggleHelp': return { ...state, helping: !state.helping };
-    case 'select': return { ...state, node: action.node };
-    case 'stage': return staged(state, action.run);
-    case 'show': return action.run === state.shown ? state : shownAt(state, action.run, state.position.event);
+    case 'goTo':
+      return atEvent(state, action.event);
+    case 'seek':
+      return atTime(state, action.timeUs);
+    case 'step':
+      return atEvent(state, nextStop(run, state.filter, only(state), state.position.event, action.by));
+    case 'jump':
+      return atEvent(state, nextLandmark(run, action.to, state.position.event, action.by) ?? state.position.event);
+    case 'toEnd':
+      return toEnd(state, action.by);
+    case 'play':
+      return playOrPause(state);
+    case 'pass':
+      return passed(state, action.elapsedMs);
+    case 'faster':
+      return { ...state, speedUs: nextSpeed(state.speedUs, action.by) };
+    case 'zoom':
+      return zoomBy(state, action.factor, action.aroundUs);
+    case 'look':
+      return { ...state, window: clampWindow(action.window, run.view.endUs) };
+    case 'pan':
+      return { ...state, window: moved(state.window, action.share * widthOf(state.window), run.view.endUs) };
+    case 'wholeRun':
+      return { ...state, window: wholeRun(run.view.endUs) };
+    case 'toggleNode':
+      return filtered(state, { nodes: toggled(state.filter.nodes, action.node) });
+    case 'toggleKind':
+      return filtered(state, { kinds: toggled(state.filter.kinds, action.kind) });
+    case 'stretch':
+      return filtered(state, { stretch: action.window });
+    case 'toggleSlice':
+      return { ...state, sliced: !state.sliced && leadingViolation(run) !== null };
+    case 'toggleTheme':
+      return { ...state, theme: state.theme === 'dark' ? 'light' : 'dark' };
+    case 'toggleHelp':
+      return { ...state, helping: !state.helping };
+    case 'select':
+      return { ...state, node: action.node };
+    case 'stage':
+      return staged(state, action.run);
+    case 'show':
+      return action.run === state.shown ? state : shownAt(state, action.run, state.position.event);
   }
 }
 
@@ -84,15 +120,19 @@ function toEnd(state: PageState, by: 1 | -1): PageState {
 function playOrPause(state: PageState): PageState {
   if (state.playing) return { ...state, playing: false };
   const { view } = shownRun(state);
-  const { position, filter: { stretch } } = state;
-  const isOver = position.event === view.events.count - 1 || position.timeUs >= Math.min(view.endUs, stretch?.toUs ?? view.endUs);
+  const {
+    position,
+    filter: { stretch },
+  } = state;
+  const isOver =
+    position.event === view.events.count - 1 || position.timeUs >= Math.min(view.endUs, stretch?.toUs ?? view.endUs);
   return { ...(isOver ? toEnd(state, -1) : state), playing: true };
 }
 
 function passed(state: PageState, elapsedMs: number): PageState {
   if (!state.playing) return state;
   const { view } = shownRun(state);
-  const timeUs = state.position.timeUs + state.speedUs * elapsedMs / 1000;
+  const timeUs = state.position.timeUs + (state.speedUs * elapsedMs) / 1000;
   const endUs = Math.min(view.endUs, state.filter.stretch?.toUs ?? view.endUs);
   return timeUs >= endUs ? toEnd({ ...state, playing: false }, 1) : atTime(state, timeUs);
 }
@@ -111,7 +151,10 @@ function nextSpeed(speedUs: Micros, by: 1 | -1): Micros {
 
 /** Zooms around `aroundUs`. Default: the current position if visible, otherwise the middle. */
 function zoomBy(state: PageState, factor: number, aroundUs: Micros | undefined): PageState {
-  const { window, position: { timeUs } } = state;
+  const {
+    window,
+    position: { timeUs },
+  } = state;
   const isInSight = timeUs >= window.fromUs && timeUs <= window.toUs;
   const around = aroundUs ?? (isInSight ? timeUs : (window.fromUs + window.toUs) / 2);
   return { ...state, window: zoomed(window, factor, around, shownRun(state).view.endUs) };

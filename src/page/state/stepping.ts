@@ -44,7 +44,11 @@ export function isWithin({ stretch }: Filter, timeUs: number): boolean {
  * null, it considers only these events.
  */
 export function nextStop(
-  run: StagedRun, filter: Filter, only: ReadonlySet<number> | null, event: number, by: 1 | -1,
+  run: StagedRun,
+  filter: Filter,
+  only: ReadonlySet<number> | null,
+  event: number,
+  by: 1 | -1,
 ): number {
   const { count } = run.view.events;
   for (let next = event + by; next >= 0 && next < count; next += by) {
@@ -55,7 +59,10 @@ export function nextStop(
 
 /** Returns the event of the next landmark in this group, or null if there is none. */
 export function nextLandmark(
-  { view: { landmarks } }: StagedRun, group: LandmarkGroup, event: number, by: 1 | -1,
+  { view: { landmarks } }: StagedRun,
+  group: LandmarkGroup,
+  event: number,
+  by: 1 | -1,
 ): number | null {
   const members = landmarks.filter(({ type }) => LANDMARKS[group].includes(type));
   const events = members.map((landmark) => landmark.event);

@@ -7,7 +7,12 @@ import type { Palette } from './palette.ts';
 
 /** The position of the colour in the palette for common families. */
 const USUAL: { readonly [family: string]: number } = {
-  appendEntries: 0, requestVote: 1, requestPreVote: 6, installSnapshot: 2, readIndex: 3, timeoutNow: 4,
+  appendEntries: 0,
+  requestVote: 1,
+  requestPreVote: 6,
+  installSnapshot: 2,
+  readIndex: 3,
+  timeoutNow: 4,
 };
 
 export function familyColour(family: string, families: readonly string[], palette: Palette): string {

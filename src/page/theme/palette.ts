@@ -38,9 +38,19 @@ export interface RoleColours {
 export type RoleTone = 'leader' | 'candidate' | 'follower' | 'learner' | 'paused' | 'down' | 'other';
 
 export const LIGHT: Palette = {
-  ground: '#f5f4f1', panel: '#ffffff', sunken: '#f3f2ef',
-  ink: '#1c2026', muted: '#5c636e', line: '#dedbd5', grid: '#ebe9e4',
-  accent: '#2454c7', onAccent: '#ffffff', good: '#0c6e4f', doubtful: '#8a5300', bad: '#b8232f', onBad: '#ffffff',
+  ground: '#f5f4f1',
+  panel: '#ffffff',
+  sunken: '#f3f2ef',
+  ink: '#1c2026',
+  muted: '#5c636e',
+  line: '#dedbd5',
+  grid: '#ebe9e4',
+  accent: '#2454c7',
+  onAccent: '#ffffff',
+  good: '#0c6e4f',
+  doubtful: '#8a5300',
+  bad: '#b8232f',
+  onBad: '#ffffff',
   cut: 'rgba(184, 35, 47, 0.09)',
   roles: {
     leader: { fill: '#0f8562', ink: '#ffffff' },
@@ -57,9 +67,19 @@ export const LIGHT: Palette = {
 };
 
 export const DARK: Palette = {
-  ground: '#121519', panel: '#191d23', sunken: '#14181d',
-  ink: '#e5e8ec', muted: '#9ba4b0', line: '#2d333c', grid: '#22272e',
-  accent: '#8fb0ff', onAccent: '#0d1730', good: '#4cc79b', doubtful: '#e0a94a', bad: '#ff7f87', onBad: '#2b0508',
+  ground: '#121519',
+  panel: '#191d23',
+  sunken: '#14181d',
+  ink: '#e5e8ec',
+  muted: '#9ba4b0',
+  line: '#2d333c',
+  grid: '#22272e',
+  accent: '#8fb0ff',
+  onAccent: '#0d1730',
+  good: '#4cc79b',
+  doubtful: '#e0a94a',
+  bad: '#ff7f87',
+  onBad: '#2b0508',
   cut: 'rgba(255, 110, 120, 0.12)',
   roles: {
     leader: { fill: '#2fae83', ink: '#04150e' },
@@ -96,12 +116,33 @@ export function toneOf(state: string): RoleTone {
 
 /** Returns the custom properties for the style sheet, such as `--ink`. */
 export function customProperties(palette: Palette): readonly (readonly [name: string, value: string])[] {
-  const plain = ['ground', 'panel', 'sunken', 'ink', 'muted', 'line', 'grid', 'accent', 'onAccent', 'good', 'doubtful', 'bad', 'onBad', 'faint'] as const;
-  const roles = Object.entries(palette.roles).flatMap(([role, { fill, ink }]) => [
-    [`--role-${role}`, fill], [`--on-role-${role}`, ink],
-  ] as const);
+  const plain = [
+    'ground',
+    'panel',
+    'sunken',
+    'ink',
+    'muted',
+    'line',
+    'grid',
+    'accent',
+    'onAccent',
+    'good',
+    'doubtful',
+    'bad',
+    'onBad',
+    'faint',
+  ] as const;
+  const roles = Object.entries(palette.roles).flatMap(
+    ([role, { fill, ink }]) =>
+      [
+        [`--role-${role}`, fill],
+        [`--on-role-${role}`, ink],
+      ] as const,
+  );
   return [
-    ...plain.map((name) => [`--${name.replace(/([A-Z])/, (letter) => `-${letter.toLowerCase()}`)}`, palette[name]] as const),
+    ...plain.map(
+      (name) => [`--${name.replace(/([A-Z])/, (letter) => `-${letter.toLowerCase()}`)}`, palette[name]] as const,
+    ),
     ...roles,
     ['--term-ink', palette.term.ink],
   ];

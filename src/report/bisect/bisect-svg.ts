@@ -16,17 +16,25 @@ export function bisectSvg(result: BisectResult): string {
     description: `${sentences} (${subject}.)`,
     notes: sentences,
     x: {
-      label: 'virtual time (ms) up to which the run is unchanged', scale: 'linear', domain: [0, endMs === 0 ? 1 : endMs],
+      label: 'virtual time (ms) up to which the run is unchanged',
+      scale: 'linear',
+      domain: [0, endMs === 0 ? 1 : endMs],
     },
     y: {
-      label: 'probability of the violation', scale: 'linear', domain: [0, 1], ticks: [0, 0.25, 0.5, 0.75, 1], format: percent,
+      label: 'probability of the violation',
+      scale: 'linear',
+      domain: [0, 1],
+      ticks: [0, 0.25, 0.5, 0.75, 1],
+      format: percent,
     },
-    series: [{
-      name: '',
-      points: points.map(({ virtualMs, probability }) => [virtualMs, probability]),
-      band: points.map(({ virtualMs, low, high }) => [virtualMs, low, high]),
-      pointWords: points.map(wordsOf),
-    }],
+    series: [
+      {
+        name: '',
+        points: points.map(({ virtualMs, probability }) => [virtualMs, probability]),
+        band: points.map(({ virtualMs, low, high }) => [virtualMs, low, high]),
+        pointWords: points.map(wordsOf),
+      },
+    ],
     marks: jump === null ? [] : [{ axis: 'x', at: jump.virtualMs }],
   });
 }

@@ -47,7 +47,9 @@ export function bisectText(result: BisectResult, options: BisectTextOptions, pai
   const how = `For each row, the run was repeated ${runs === 1 ? 'once' : `${grouped(runs)} times`}: unchanged up to that event, and with new random decisions after it.`;
   return [
     ...head,
-    ...verdictSentences(result).flatMap((sentence) => wrap(sentence, width)).map(paint.bold),
+    ...verdictSentences(result)
+      .flatMap((sentence) => wrap(sentence, width))
+      .map(paint.bold),
     '',
     paint.dim('Probability of the violation'),
     ...bisectPlot(points, violation.timeUs / 1000, width),
@@ -60,16 +62,32 @@ export function bisectText(result: BisectResult, options: BisectTextOptions, pai
 }
 
 /** The result in one or two sentences. */
-export function verdictSentences({ points, jump, inevitableFrom, violation, interrupted }: BisectResult): readonly string[] {
+export function verdictSentences({
+  points,
+  jump,
+  inevitableFrom,
+  violation,
+  interrupted,
+}: BisectResult): readonly string[] {
   const [first] = points;
   if (first === undefined) return [];
   if (jump === null && first.event === 0 && inevitableFrom?.event === 0) {
-    return [`The violation was inevitable from the start: with new random decisions from the first event on, it still occurs in ${grouped(first.shown)} of ${counted(first.runs, 'run')}. The faults of the plan are enough to cause it.`];
+    return [
+      `The violation was inevitable from the start: with new random decisions from the first event on, it still occurs in ${grouped(first.shown)} of ${counted(first.runs, 'run')}. The faults of the plan are enough to cause it.`,
+    ];
   }
-  const sentences = [jump === null ? steadySentence(points, interrupted) : jumpSentence(jump, points, inevitableFrom?.event)];
-  if (inevitableFrom !== null && inevitableFrom.event !== jump?.event && inevitableFrom.event < (violation?.event ?? 0)) {
+  const sentences = [
+    jump === null ? steadySentence(points, interrupted) : jumpSentence(jump, points, inevitableFrom?.event),
+  ];
+  if (
+    inevitableFrom !== null &&
+    inevitableFrom.event !== jump?.event &&
+    inevitableFrom.event < (violation?.event ?? 0)
+  ) {
     const { event, virtualMs } = inevitableFrom;
-    sentences.push(`After event ${grouped(event)} (${milliseconds(virtualMs)}), it occurs whatever the random decisions are.`);
+    sentences.push(
+      `After event ${grouped(event)} (${milliseconds(virtualMs)}), it occurs whatever the random decisions are.`,
+    );
   }
   return sentences;
 }
@@ -78,7 +96,8 @@ function jumpSentence(jump: BisectJump, points: readonly BisectPoint[], inevitab
   const { event, afterEvent, from, to, text, virtualMs } = jump;
   const became = event === inevitable ? 'inevitable' : howLikely(from, to);
   const change = `from ${percent(from)} to ${percent(to)}`;
-  if (event === afterEvent + 1) return `The violation became ${became} (${change}) at event ${grouped(event)}, ${milliseconds(virtualMs)}: ${text}.`;
+  if (event === afterEvent + 1)
+    return `The violation became ${became} (${change}) at event ${grouped(event)}, ${milliseconds(virtualMs)}: ${text}.`;
   const sinceMs = points.find((point) => point.event === afterEvent)?.virtualMs ?? 0;
   return `The violation became ${became} (${change}) between events ${grouped(afterEvent)} and ${grouped(event)}, ${milliseconds(sinceMs)} to ${milliseconds(virtualMs)}. In between: ${text}.`;
 }
@@ -91,8 +110,10 @@ function howLikely(from: number, to: number): string {
 function steadySentence(points: readonly BisectPoint[], interrupted: boolean): string {
   const all = points.map(({ probability }) => probability);
   const [least, greatest] = [Math.min(...all), Math.max(...all)];
-  const range = least === greatest ? `${percent(least)} at all points`
-    : `between ${percent(least)} and ${percent(greatest)} at all points`;
+  const range =
+    least === greatest
+      ? `${percent(least)} at all points`
+      : `between ${percent(least)} and ${percent(greatest)} at all points`;
   if (interrupted) return `So far, no event clearly raises the probability of the violation: it is ${range}.`;
   return `No single event made the violation likely: its probability is ${range}.`;
 }
@@ -107,7 +128,13 @@ function pointTable({ points, jump, violation }: BisectResult, width: number, pa
   const rows = points.map(({ event, virtualMs, probability, low, high, text }) => {
     const words = printable(event === violation?.event ? `✗ ${text}` : text);
     const told = words.length > room ? `${words.slice(0, room - 1).trimEnd()}…` : words;
-    const cells = [grouped(event), virtualMs.toFixed(1), percent(probability), percentRange(low, high), bar(probability)];
+    const cells = [
+      grouped(event),
+      virtualMs.toFixed(1),
+      percent(probability),
+      percentRange(low, high),
+      bar(probability),
+    ];
     return event === jump?.event ? [...cells, told].map(paint.bold) : [...cells, told];
   });
   return table(HEAD.map(paint.dim), rows, [0, 1, 2, 3]);

@@ -40,13 +40,17 @@ export function headLines(summary: CampaignSummary, width: number, paint: Paint)
   return [
     `${paint.bold(paint[tone](word))}  ${what}${summary.interrupted ? paint.doubtful('  (interrupted)') : ''}`,
     `${range}: ${grouped(summary.passed)} passed, ${failedWords(summary)}, ${grouped(summary.unknown)} unknown`,
-    `${counted(summary.events, 'event')} in ${grouped(summary.virtualSeconds)} virtual seconds; took ${wallSeconds.toFixed(1)} s: `
-      + `${perSecond} ${noun}s/s, ${grouped(summary.eventsPerSecond)} events/s`,
+    `${counted(summary.events, 'event')} in ${grouped(summary.virtualSeconds)} virtual seconds; took ${wallSeconds.toFixed(1)} s: ` +
+      `${perSecond} ${noun}s/s, ${grouped(summary.eventsPerSecond)} events/s`,
     ...(set.length === 0 ? [] : wrap(`settings: ${set.map(printable).join(', ')}`, width)),
     ...guidanceLines(summary),
-    ...placeRemarks(summary).flatMap((line) => wrap(printable(line), width)).map(paint.doubtful),
+    ...placeRemarks(summary)
+      .flatMap((line) => wrap(printable(line), width))
+      .map(paint.doubtful),
     `digest ${summary.digest}`,
-    ...(summary.error === undefined ? [] : wrap(`The campaign ended early: ${printable(summary.error)}`, width).map(paint.bad)),
+    ...(summary.error === undefined
+      ? []
+      : wrap(`The campaign ended early: ${printable(summary.error)}`, width).map(paint.bad)),
   ];
 }
 
@@ -57,16 +61,28 @@ export function failedWords({ failed, knownFailures }: CampaignSummary): string 
 }
 
 /** Remarks on the profile that affect how the result must be interpreted. */
-export function placeRemarks({ mutant, unreachable, beyondModel, profile, system }: CampaignSummary): readonly string[] {
+export function placeRemarks({
+  mutant,
+  unreachable,
+  beyondModel,
+  profile,
+  system,
+}: CampaignSummary): readonly string[] {
   return [
     ...(unreachable === null ? [] : [`${mutant ?? ''} is unreachable here: ${unreachable}`]),
-    ...(beyondModel ? [`The profile ${profile} includes faults that ${system} does not promise to tolerate, so violations here are not bugs`] : []),
+    ...(beyondModel
+      ? [
+          `The profile ${profile} includes faults that ${system} does not promise to tolerate, so violations here are not bugs`,
+        ]
+      : []),
   ];
 }
 
 function guidanceLines({ guided, generations = 0, corpusSize = 0 }: CampaignSummary): readonly string[] {
   if (!guided) return [];
-  return [`guided: ${counted(generations, 'generation')}, ${counted(corpusSize, 'plan')} kept for mutation; runs are numbered, and their numbers are not seeds`];
+  return [
+    `guided: ${counted(generations, 'generation')}, ${counted(corpusSize, 'plan')} kept for mutation; runs are numbered, and their numbers are not seeds`,
+  ];
 }
 
 /**
@@ -93,12 +109,19 @@ function violationLines(summary: CampaignSummary, width: number, paint: Paint): 
   if (summary.failed === summary.knownFailures) return [];
   const noun = nounOf(summary);
   const signatures = summary.signatures.filter(({ known }) => known === null);
-  const rows = signatures.slice(0, 20).map(({ signature, class: checkerClass, count, firstSeed }) =>
-    [grouped(count), checkerClass, printable(signature), String(firstSeed)]);
+  const rows = signatures
+    .slice(0, 20)
+    .map(({ signature, class: checkerClass, count, firstSeed }) => [
+      grouped(count),
+      checkerClass,
+      printable(signature),
+      String(firstSeed),
+    ]);
   const more = signatures.length - rows.length;
   const told = worthTelling(summary.violations).slice(0, MOST_TOLD);
   return [
-    '', paint.bold('Violations by signature'),
+    '',
+    paint.bold('Violations by signature'),
     table([`${noun}s`, 'class', 'signature', `first ${noun}`], rows, [0, 3]),
     ...(more > 0 ? [`... and ${grouped(more)} more ${more === 1 ? 'signature' : 'signatures'}`] : []),
     ...told.flatMap((violation) => violationText(violation, summary, width, paint)),
@@ -107,14 +130,20 @@ function violationLines(summary: CampaignSummary, width: number, paint: Paint): 
 }
 
 function violationText(
-  violation: FoundViolation, summary: CampaignSummary, width: number, paint: Paint,
+  violation: FoundViolation,
+  summary: CampaignSummary,
+  width: number,
+  paint: Paint,
 ): readonly string[] {
   return [
-    '', `${paint.bad(printable(violation.checker))} (${violation.class}) in ${nounOf(summary)} ${violation.seed} at event ${grouped(violation.event)}`,
+    '',
+    `${paint.bad(printable(violation.checker))} (${violation.class}) in ${nounOf(summary)} ${violation.seed} at event ${grouped(violation.event)}`,
     ...indented(printable(violation.message), width),
     ...violation.evidence.map((line) => `    ${printable(line)}`),
     `  ${paint.dim(`see ${printable(violation.source)}`)}`,
-    violation.page === undefined ? `  replay: ${paint.command(printable(violation.replay))}` : `  recorded: ${printable(violation.page)}`,
+    violation.page === undefined
+      ? `  replay: ${paint.command(printable(violation.replay))}`
+      : `  recorded: ${printable(violation.page)}`,
     ...seenLines(violation, width),
     ...shrunkLines(summary, violation.signature),
   ];
@@ -125,7 +154,9 @@ function shrunkLines(summary: CampaignSummary, signature: string): readonly stri
   const group = summary.signatures.find((each) => each.signature === signature);
   if (group === undefined || group.shrunk === null) return [];
   const { file, faults, operations, decisions, nodes, events, writtenOut, complete } = group.shrunk;
-  const rest = writtenOut ? `, ${counted(operations, 'operation')} and ${counted(decisions, 'decision')}` : ', other decisions as its seed draws them,';
+  const rest = writtenOut
+    ? `, ${counted(operations, 'operation')} and ${counted(decisions, 'decision')}`
+    : ', other decisions as its seed draws them,';
   const left = `${counted(faults, 'fault')}${rest}`;
   return [
     `  shrunk from ${nounOf(summary)} ${group.firstSeed}: ${left} on ${counted(nodes, 'node')}, ${counted(events, 'event')}${complete ? '' : '; shrinking did not finish'}`,
@@ -137,12 +168,16 @@ function shrunkLines(summary: CampaignSummary, signature: string): readonly stri
 function shrinkingLines(summary: CampaignSummary, told: ReadonlySet<string>, paint: Paint): readonly string[] {
   const { signatures, shrinkAttempts, wallSecondsShrinking } = summary;
   const others = signatures.filter(({ signature, known }) => known === null && !told.has(signature));
-  const also = others.flatMap(({ signature, shrunk }) => (shrunk === null ? [] : [printable(signature), ...shrunkLines(summary, signature)]));
+  const also = others.flatMap(({ signature, shrunk }) =>
+    shrunk === null ? [] : [printable(signature), ...shrunkLines(summary, signature)],
+  );
   const left = signatures.filter(({ known, shrunk }) => known === null && shrunk === null).length;
   return [
     ...(also.length === 0 ? [] : ['', ...also]),
     ...(wallSecondsShrinking === 0 ? [] : ['', paint.dim(`Shrinking took ${wallSecondsShrinking.toFixed(1)} s`)]),
-    ...(left === 0 || shrinkAttempts === 0 ? [] : [paint.doubtful(`${counted(left, 'signature')} ${left === 1 ? 'was' : 'were'} not shrunk`)]),
+    ...(left === 0 || shrinkAttempts === 0
+      ? []
+      : [paint.doubtful(`${counted(left, 'signature')} ${left === 1 ? 'was' : 'were'} not shrunk`)]),
   ];
 }
 
@@ -150,14 +185,20 @@ function shrinkingLines(summary: CampaignSummary, told: ReadonlySet<string>, pai
 function knownLines(summary: CampaignSummary, paint: Paint): readonly string[] {
   const noun = nounOf(summary);
   const rows = summary.signatures.flatMap(({ signature, count, known }) =>
-    (known === null ? [] : [[grouped(count), printable(signature), printable(known)]]));
-  return rows.length === 0 ? [] : ['', paint.bold('Known violations'), table([`${noun}s`, 'signature', 'known case'], rows, [0])];
+    known === null ? [] : [[grouped(count), printable(signature), printable(known)]],
+  );
+  return rows.length === 0
+    ? []
+    : ['', paint.bold('Known violations'), table([`${noun}s`, 'signature', 'known case'], rows, [0])];
 }
 
 function seenLines({ seenByClients }: FoundViolation, width: number): readonly string[] {
   if (seenByClients === null) return [];
   const { checker, message, evidence } = seenByClients;
-  return [...indented(printable(`What clients saw (${checker}): ${message}`), width), ...evidence.map((line) => `    ${printable(line)}`)];
+  return [
+    ...indented(printable(`What clients saw (${checker}): ${message}`), width),
+    ...evidence.map((line) => `    ${printable(line)}`),
+  ];
 }
 
 function undecidedLines(summary: CampaignSummary, width: number, paint: Paint): readonly string[] {
@@ -165,8 +206,11 @@ function undecidedLines(summary: CampaignSummary, width: number, paint: Paint): 
   const told = summary.undecided.slice(0, MOST_TOLD);
   const more = summary.unknown - told.length;
   return [
-    '', paint.bold('Without a verdict'),
-    ...told.flatMap(({ seed, reason }) => indented(`${nounOf(summary)} ${seed}: ${printable(reason)}`, width).map((line) => paint.doubtful(line))),
+    '',
+    paint.bold('Without a verdict'),
+    ...told.flatMap(({ seed, reason }) =>
+      indented(`${nounOf(summary)} ${seed}: ${printable(reason)}`, width).map((line) => paint.doubtful(line)),
+    ),
     ...(more > 0 ? [`  ... and ${grouped(more)} more`] : []),
   ];
 }
@@ -183,10 +227,22 @@ function goalLines(summary: CampaignSummary, width: number, paint: Paint): reado
   const missed = goals.filter(([, count]) => count === 0).map(([goal]) => goal);
   const rarest = [...reached].sort(([, a], [, b]) => a - b).slice(0, RAREST);
   return [
-    '', paint.bold(`Goals reached: ${reached.length} of ${goals.length}`),
-    ...(rarest.length === 0 ? [] : [table(['times', 'rarest goals'], rarest.map(([goal, count]) => [grouped(count), printable(goal)]), [0])]),
-    ...(missed.length === 0 ? []
-      : indented(`never reached: ${missed.map(printable).join(', ')} (try more seeds)`, width, '').map((line) => paint.doubtful(line))),
+    '',
+    paint.bold(`Goals reached: ${reached.length} of ${goals.length}`),
+    ...(rarest.length === 0
+      ? []
+      : [
+          table(
+            ['times', 'rarest goals'],
+            rarest.map(([goal, count]) => [grouped(count), printable(goal)]),
+            [0],
+          ),
+        ]),
+    ...(missed.length === 0
+      ? []
+      : indented(`never reached: ${missed.map(printable).join(', ')} (try more seeds)`, width, '').map((line) =>
+          paint.doubtful(line),
+        )),
   ];
 }
 
@@ -202,7 +258,8 @@ function coverageLines(summary: CampaignSummary, width: number, paint: Paint): r
   const last = newStatesByTenth.at(-1) ?? 0;
   const curve = newStatesByTenth.map(grouped).join(' ');
   return [
-    '', paint.bold(`Different situations of the cluster: ${grouped(states)}${coverage.full ? ' or more' : ''}`),
+    '',
+    paint.bold(`Different situations of the cluster: ${grouped(states)}${coverage.full ? ' or more' : ''}`),
     ...(runs < newStatesByTenth.length ? [] : [`new ones in each tenth of the ${noun}s: ${curve}`]),
     ...indented(`The last tenth of the ${noun}s found ${counted(last, 'new one')}; ${outlook(summary)}.`, width, ''),
   ];

@@ -25,29 +25,61 @@ export interface ListedCampaign extends Pick<CampaignSummary, Listed> {
   readonly programVersion: string;
 }
 
-type Listed = 'system' | 'profile' | 'mutant' | 'guided' | 'firstSeed' | 'seeds' | 'passed' | 'failed' | 'knownFailures' | 'unknown' | 'digest';
+type Listed =
+  | 'system'
+  | 'profile'
+  | 'mutant'
+  | 'guided'
+  | 'firstSeed'
+  | 'seeds'
+  | 'passed'
+  | 'failed'
+  | 'knownFailures'
+  | 'unknown'
+  | 'digest';
 
 const STATES: { readonly [status in ListedCampaign['status']]: string } = {
-  running: 'unfinished', interrupted: 'interrupted', failed: 'failed', ended: 'finished',
+  running: 'unfinished',
+  interrupted: 'interrupted',
+  failed: 'failed',
+  ended: 'finished',
 };
 
 /** The most recent campaigns come last, where a terminal shows them. */
 export function campaignsText(campaigns: readonly ListedCampaign[], next: Advice, width: number, paint: Paint): string {
   const rows = campaigns.map((campaign) => {
     const { id, begun, status, seeds, failed, unknown } = campaign;
-    return [String(id), timeText(begun), STATES[status], grouped(seeds), grouped(failed), grouped(unknown), subjectText(campaign)];
+    return [
+      String(id),
+      timeText(begun),
+      STATES[status],
+      grouped(seeds),
+      grouped(failed),
+      grouped(unknown),
+      subjectText(campaign),
+    ];
   });
   return [
     table(['id', 'started (UTC)', 'status', 'seeds', 'violations', 'unknown', 'campaign'], rows, [0, 3, 4, 5]),
     ...(campaigns.some(({ status }) => status === 'running')
-      ? wrap('An unfinished campaign is still running, or was killed. To continue a killed one: campaign --resume ID', width).map(paint.dim) : []),
+      ? wrap(
+          'An unfinished campaign is still running, or was killed. To continue a killed one: campaign --resume ID',
+          width,
+        ).map(paint.dim)
+      : []),
     ...(next.length === 0 ? [] : ['', ...adviceLines(next, width, paint)]),
   ].join('\n');
 }
 
 export function subjectText({ system, profile, mutant, guided, shard, merged }: ListedCampaign): string {
-  return printable([`${system}${mutant === null ? '' : ` broken by ${mutant}`}, ${profile}`, ...(guided ? ['guided'] : []),
-    ...(shard === null ? [] : [`shard ${shard}`]), ...(merged ? ['merged'] : [])].join(', '));
+  return printable(
+    [
+      `${system}${mutant === null ? '' : ` broken by ${mutant}`}, ${profile}`,
+      ...(guided ? ['guided'] : []),
+      ...(shard === null ? [] : [`shard ${shard}`]),
+      ...(merged ? ['merged'] : []),
+    ].join(', '),
+  );
 }
 
 /** Formats a time as `2026-12-17 06:05`. */
@@ -65,10 +97,20 @@ export function storedHeading(campaign: ListedCampaign, paint: Paint): string {
  * Describes one round of an endless campaign in a line. `today` says how long the campaign has run on this
  * day.
  */
-export function roundText({ id, profile, seeds, firstSeed, failed, knownFailures, unknown }: ListedCampaign, today: string): string {
+export function roundText(
+  { id, profile, seeds, firstSeed, failed, knownFailures, unknown }: ListedCampaign,
+  today: string,
+): string {
   const range = seeds === 0 ? 'no seeds' : `${counted(seeds, 'seed')} (${firstSeed} to ${firstSeed + seeds - 1})`;
   const undecided = unknown === 0 ? '' : `, ${grouped(unknown)} without a verdict`;
-  const what = failed === 0 ? unknown === 0 ? 'passed' : 'no violation' : failed === knownFailures ? counted(failed, 'known violation') : 'NEW VIOLATION';
+  const what =
+    failed === 0
+      ? unknown === 0
+        ? 'passed'
+        : 'no violation'
+      : failed === knownFailures
+        ? counted(failed, 'known violation')
+        : 'NEW VIOLATION';
   return `campaign ${id}, ${printable(profile)}: ${range}: ${what}${undecided}; ${today}`;
 }
 
@@ -87,32 +129,52 @@ export interface ToldComparison extends CampaignComparison {
   readonly differentSettings: readonly string[];
 }
 
-export function comparisonText(comparison: ToldComparison, before: NamedCampaign, after: NamedCampaign, width: number, paint: Paint): string {
+export function comparisonText(
+  comparison: ToldComparison,
+  before: NamedCampaign,
+  after: NamedCampaign,
+  width: number,
+  paint: Paint,
+): string {
   const { differentSettings, new: fresh, gone, rarer, moreFrequent, same, goalsLost, goalsGained } = comparison;
   const verdict = fresh.length > 0 ? paint.bad(`${fresh.length} NEW`) : paint.good('NOTHING NEW');
   const tell = ({ name, campaign }: NamedCampaign): string =>
     `${name}: ${counted(campaign.seeds, campaign.guided ? 'run' : 'seed')} of ${subjectText(campaign)}, version ${campaign.programVersion}`;
   const list = (title: string, signatures: readonly ComparedSignature[], isDoubtful: boolean): readonly string[] =>
-    (signatures.length === 0 ? [] : ['', paint.bold(title), ...signatureTable(signatures, isDoubtful)]);
+    signatures.length === 0 ? [] : ['', paint.bold(title), ...signatureTable(signatures, isDoubtful)];
   return [
     paint.bold(verdict),
     `before  ${tell(before)}`,
     `after   ${tell(after)}`,
-    ...(differentSettings.length === 0 ? [] : wrap(`The settings differ: ${differentSettings.map(printable).join('; ')}`, width)).map(paint.doubtful),
+    ...(differentSettings.length === 0
+      ? []
+      : wrap(`The settings differ: ${differentSettings.map(printable).join('; ')}`, width)
+    ).map(paint.doubtful),
     ...list('New', fresh, false),
-    ...fresh.flatMap(({ replay }) => (replay === null ? [] : [`  replay: ${paint.command(replay)}`])).slice(0, MOST_LISTED),
+    ...fresh
+      .flatMap(({ replay }) => (replay === null ? [] : [`  replay: ${paint.command(replay)}`]))
+      .slice(0, MOST_LISTED),
     ...list('Gone', gone, true),
     ...list('Slower to find', rarer, true),
     ...list('Faster to find', moreFrequent, true),
-    ...(same.length === 0 ? [] : ['', `${counted(same.length, 'signature')} in both campaigns, without a significant difference in frequency`]),
+    ...(same.length === 0
+      ? []
+      : ['', `${counted(same.length, 'signature')} in both campaigns, without a significant difference in frequency`]),
     ...goalLines('no longer reached', goalsLost, width, paint),
     ...goalLines('reached only in the later campaign', goalsGained, width, paint),
   ].join('\n');
 }
 
 function signatureTable(signatures: readonly ComparedSignature[], isDoubtful: boolean): readonly string[] {
-  const rows = signatures.slice(0, MOST_LISTED).map(({ signature, class: checkerClass, before, after, chance }) =>
-    [frequencyText(before), frequencyText(after), ...(isDoubtful ? [percent(chance)] : []), checkerClass, printable(signature)]);
+  const rows = signatures
+    .slice(0, MOST_LISTED)
+    .map(({ signature, class: checkerClass, before, after, chance }) => [
+      frequencyText(before),
+      frequencyText(after),
+      ...(isDoubtful ? [percent(chance)] : []),
+      checkerClass,
+      printable(signature),
+    ]);
   const more = signatures.length - rows.length;
   return [
     table(['before', 'after', ...(isDoubtful ? ['by chance'] : []), 'class', 'signature'], rows, []),
@@ -122,9 +184,13 @@ function signatureTable(signatures: readonly ComparedSignature[], isDoubtful: bo
 
 /** Formats a frequency as `1 in 12`, which is the average number of seeds until the violation is found. */
 function frequencyText({ count, seeds }: Frequency): string {
-  return count === 0 ? `0 in ${grouped(seeds)}` : `1 in ${seeds / count < 9.5 ? String(Number((seeds / count).toPrecision(2))) : grouped(seeds / count)}`;
+  return count === 0
+    ? `0 in ${grouped(seeds)}`
+    : `1 in ${seeds / count < 9.5 ? String(Number((seeds / count).toPrecision(2))) : grouped(seeds / count)}`;
 }
 
 function goalLines(what: string, goals: readonly string[], width: number, paint: Paint): readonly string[] {
-  return goals.length === 0 ? [] : ['', ...indented(`Goals ${what}: ${goals.map(printable).join(', ')}`, width, '').map(paint.doubtful)];
+  return goals.length === 0
+    ? []
+    : ['', ...indented(`Goals ${what}: ${goals.map(printable).join(', ')}`, width, '').map(paint.doubtful)];
 }

@@ -2,8 +2,22 @@
  * The result of `mutants` as a Markdown document. Each run of the command writes it, and `docs/mutants.md` is
  * one.
  */
-import type { CheckerResult, ControlResult, MutantResult, MutantsResult } from '../../campaign/results/mutants-result.ts';
-import { byArea, cellOf, clientsText, compact, confidenceText, missedText, timeText, whatCameOf } from './mutants-text.ts';
+import type {
+  CheckerResult,
+  ControlResult,
+  MutantResult,
+  MutantsResult,
+} from '../../campaign/results/mutants-result.ts';
+import {
+  byArea,
+  cellOf,
+  clientsText,
+  compact,
+  confidenceText,
+  missedText,
+  timeText,
+  whatCameOf,
+} from './mutants-text.ts';
 import { counted, grouped } from '../terminal/table.ts';
 
 export function mutantsMarkdown(result: MutantsResult): string {
@@ -13,16 +27,20 @@ export function mutantsMarkdown(result: MutantsResult): string {
     `# Known ways to break ${result.system}, and how many seeds it takes to find them`,
     '',
     `${killed.length} of ${counted(reachable.length, 'mutant')} found in every trial${result.interrupted ? ' (interrupted: unfinished searches are left out)' : ''}. ${
-      result.controls.length === 0 ? '' : `${result.controls.filter(({ held }) => held).length} of ${counted(result.controls.length, 'control')} ${result.controls.length === 1 ? 'behaves' : 'behave'} as expected. `
+      result.controls.length === 0
+        ? ''
+        : `${result.controls.filter(({ held }) => held).length} of ${counted(result.controls.length, 'control')} ${result.controls.length === 1 ? 'behaves' : 'behave'} as expected. `
     }${counted(result.seeds, 'seed')}, ${counted(result.events, 'event')}, version ${result.programVersion}, ${counted(Math.round(result.wallSeconds), 'second')}.`,
     '',
     ...method(result),
     ...byArea(result.mutants).flatMap(([title, mutants]) => areaLines(title, mutants)),
-    ...result.mutants.length === 0 ? [] : [clientsText(result).replace('--stop-at client', '`--stop-at client`'), ''],
+    ...(result.mutants.length === 0 ? [] : [clientsText(result).replace('--stop-at client', '`--stop-at client`'), '']),
     ...controlLines(result.controls),
     ...checkerLines(result.checkers),
     ...leftOutLines(result),
-  ].join('\n').trimEnd()}\n`;
+  ]
+    .join('\n')
+    .trimEnd()}\n`;
 }
 
 function method({ stopAt, mutants, nodes }: MutantsResult): readonly string[] {
@@ -35,10 +53,12 @@ function method({ stopAt, mutants, nodes }: MutantsResult): readonly string[] {
     '- A **client** checker detects damage that clients can see. Its violations also count as violations of class `outcome`.',
     '',
     `Each trial runs its own seeds one after the other, with the profile in the table${
-      nodes === null ? '' : ` and ${nodes} nodes`}, and ends at the first violation of class \`${stopAt}\` or a more severe one. A mutant counts as found in a trial that ends this way.`,
+      nodes === null ? '' : ` and ${nodes} nodes`
+    }, and ends at the first violation of class \`${stopAt}\` or a more severe one. A mutant counts as found in a trial that ends this way.`,
     '',
-    `The columns *rule*, *outcome* and *client* show the number of seeds until the first violation of that class: the median of the trials, and its confidence interval (${
-      confidenceText(spreads)}). *max* is the highest number of seeds that a trial needed, *events* the median number of events in all these seeds, and *time* the median time that a trial took on one thread.`,
+    `The columns *rule*, *outcome* and *client* show the number of seeds until the first violation of that class: the median of the trials, and its confidence interval (${confidenceText(
+      spreads,
+    )}). *max* is the highest number of seeds that a trial needed, *events* the median number of events in all these seeds, and *time* the median time that a trial took on one thread.`,
     '',
     'A dash means that no trial had such a violation before it ended. A question mark means that too few trials had one to give this number.',
     '',
@@ -47,7 +67,10 @@ function method({ stopAt, mutants, nodes }: MutantsResult): readonly string[] {
 
 function areaLines(title: string, mutants: readonly MutantResult[]): readonly string[] {
   const rows = mutants.map((mutant) => [
-    `\`${mutant.id}\`: ${mutant.explanation} *${mutant.source}*`, mutant.difficulty, mutant.profile, ...figureCells(mutant),
+    `\`${mutant.id}\`: ${mutant.explanation} *${mutant.source}*`,
+    mutant.difficulty,
+    mutant.profile,
+    ...figureCells(mutant),
   ]);
   const head = ['mutant', 'difficulty', 'profile', 'rule', 'outcome', 'max', 'events', 'time', 'client', 'found by'];
   return [`## ${title}`, '', ...markdownTable(head, rows), ''];
@@ -58,32 +81,53 @@ function figureCells(mutant: MutantResult): readonly string[] {
   if (unreachable !== null) return ['', `unreachable: ${unreachable}`, '', '', '', '', ''];
   const { max, kills, trials } = outcome.seedsToKill;
   const { median: events } = outcome.eventsToKill;
-  const found = killed ? cellOf(outcome) : `${cellOf(outcome)}, **in ${kills} of ${trials} trials**${missedText(mutant) === null ? '' : ` (${missedText(mutant)})`}`;
-  return [cellOf(rule), found, max === null ? '-' : grouped(max), events === null ? '-' : compact(events), timeText(mutant), cellOf(client), by ?? ''];
+  const found = killed
+    ? cellOf(outcome)
+    : `${cellOf(outcome)}, **in ${kills} of ${trials} trials**${missedText(mutant) === null ? '' : ` (${missedText(mutant)})`}`;
+  return [
+    cellOf(rule),
+    found,
+    max === null ? '-' : grouped(max),
+    events === null ? '-' : compact(events),
+    timeText(mutant),
+    cellOf(client),
+    by ?? '',
+  ];
 }
 
 function controlLines(controls: readonly ControlResult[]): readonly string[] {
   if (controls.length === 0) return [];
   const rows = controls.map((control) => [
-    `\`${control.id}\`: ${control.explanation} *${control.source}*`, control.profile, control.expect,
-    control.held ? 'yes' : '**no**', `${whatCameOf(control)}${control.silent ? ` (${counted(control.seeds, 'seed')})` : ''}`,
+    `\`${control.id}\`: ${control.explanation} *${control.source}*`,
+    control.profile,
+    control.expect,
+    control.held ? 'yes' : '**no**',
+    `${whatCameOf(control)}${control.silent ? ` (${counted(control.seeds, 'seed')})` : ''}`,
   ]);
   return [
-    '## Controls', '',
-    'Controls test the checkers themselves. Behaviour that looks wrong but is allowed must not be reported (*silent*). Faults that are worse than the protocol promises to tolerate must be reported (*caught*).', '',
-    ...markdownTable(['control', 'profile', 'expected', 'as expected', 'result'], rows), '',
+    '## Controls',
+    '',
+    'Controls test the checkers themselves. Behaviour that looks wrong but is allowed must not be reported (*silent*). Faults that are worse than the protocol promises to tolerate must be reported (*caught*).',
+    '',
+    ...markdownTable(['control', 'profile', 'expected', 'as expected', 'result'], rows),
+    '',
   ];
 }
 
 function checkerLines(checkers: readonly CheckerResult[]): readonly string[] {
   if (checkers.length === 0) return [];
   const rows = checkers.map(({ checker, class: checkerClass, firstOf }) => [
-    `\`${checker}\``, checkerClass, firstOf.map(({ id, trials }) => `${id} (${trials})`).join(', '),
+    `\`${checker}\``,
+    checkerClass,
+    firstOf.map(({ id, trials }) => `${id} (${trials})`).join(', '),
   ]);
   return [
-    '## Checkers', '',
-    'For each checker: the mutants that it was the first of its class to report, and in how many trials.', '',
-    ...markdownTable(['checker', 'class', 'first to report'], rows), '',
+    '## Checkers',
+    '',
+    'For each checker: the mutants that it was the first of its class to report, and in how many trials.',
+    '',
+    ...markdownTable(['checker', 'class', 'first to report'], rows),
+    '',
   ];
 }
 
@@ -93,6 +137,7 @@ function leftOutLines({ leftOut }: MutantsResult): readonly string[] {
 }
 
 function markdownTable(head: readonly string[], rows: readonly (readonly string[])[]): readonly string[] {
-  const line = (cells: readonly string[]): string => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
+  const line = (cells: readonly string[]): string =>
+    `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
   return [line(head), line(head.map(() => '---')), ...rows.map(line)];
 }

@@ -20,29 +20,52 @@ export function mutantsText(result: MutantsResult, widths: Widths, paint: Paint)
     ...mutantLines(result, widths, paint),
     ...controlLines(result.controls, paint),
     `${counted(seeds, 'seed')}, ${counted(events, 'event')}, ${wallSeconds.toFixed(1)} s${
-      interrupted ? paint.doubtful(' (interrupted: unfinished searches are left out)') : ''}`,
+      interrupted ? paint.doubtful(' (interrupted: unfinished searches are left out)') : ''
+    }`,
     ...verdict(result, widths.text, paint),
-    ...result.mutants.flatMap(({ replay }) => replay ?? []).slice(0, 1).map((command) => `To replay the first one found: ${paint.command(command)}`),
+    ...result.mutants
+      .flatMap(({ replay }) => replay ?? [])
+      .slice(0, 1)
+      .map((command) => `To replay the first one found: ${paint.command(command)}`),
   ].join('\n');
 }
 
-function mutantLines(result: MutantsResult, { text: width, table: tableWidth }: Widths, paint: Paint): readonly string[] {
+function mutantLines(
+  result: MutantsResult,
+  { text: width, table: tableWidth }: Widths,
+  paint: Paint,
+): readonly string[] {
   const { mutants, stopAt } = result;
   if (mutants.length === 0) return [];
   const confidences = mutants.map(({ outcome }) => outcome.seedsToKill).filter(({ trials }) => trials > 0);
   const columns = columnsThatFit(mutants, tableWidth);
   const left = COLUMNS.length - columns.length;
   return [
-    table(columns.map(({ head }) => head), mutants.map((mutant) => columns.map(({ cell }) => cell(mutant, paint))),
-      columns.flatMap(({ isNumber }, i) => (isNumber ? [i] : []))),
+    table(
+      columns.map(({ head }) => head),
+      mutants.map((mutant) => columns.map(({ cell }) => cell(mutant, paint))),
+      columns.flatMap(({ isNumber }, i) => (isNumber ? [i] : [])),
+    ),
     '',
-    ...wrap(`The columns rule, outcome and client show how many seeds it took until a checker of that class reported a violation: the median of the trials, and its confidence interval (${
-      confidenceText(confidences)}). For outcome checkers, "max" is the highest number of seeds, "events" the median number of events, and "time" the median time on one thread.`, width),
-    ...wrap(`Each trial ends at the first violation of class "${stopAt}" or a more severe one. Later violations are not counted.`, width),
+    ...wrap(
+      `The columns rule, outcome and client show how many seeds it took until a checker of that class reported a violation: the median of the trials, and its confidence interval (${confidenceText(
+        confidences,
+      )}). For outcome checkers, "max" is the highest number of seeds, "events" the median number of events, and "time" the median time on one thread.`,
+      width,
+    ),
+    ...wrap(
+      `Each trial ends at the first violation of class "${stopAt}" or a more severe one. Later violations are not counted.`,
+      width,
+    ),
     ...wrap(clientsText(result), width),
-    ...(left === 0 ? [] : wrap(`(${counted(left, 'column')} left out because the terminal is too narrow)`, width).map(paint.dim)),
-    ...mutants.flatMap(({ id, unreachable }) => (unreachable === null ? [] : wrap(`${id} is unreachable: ${unreachable}.`, width).map(paint.doubtful))),
-    ...mutants.filter((mutant) => missedText(mutant) !== null)
+    ...(left === 0
+      ? []
+      : wrap(`(${counted(left, 'column')} left out because the terminal is too narrow)`, width).map(paint.dim)),
+    ...mutants.flatMap(({ id, unreachable }) =>
+      unreachable === null ? [] : wrap(`${id} is unreachable: ${unreachable}.`, width).map(paint.doubtful),
+    ),
+    ...mutants
+      .filter((mutant) => missedText(mutant) !== null)
       .flatMap((mutant) => wrap(`${mutant.id} was not found in every trial: ${missedText(mutant)}.`, width)),
     '',
   ];
@@ -63,8 +86,26 @@ const COLUMNS: readonly Column[] = [
   { head: 'killed', isNumber: false, rank: 0, cell: killedText },
   { head: 'rule', isNumber: true, rank: 6, cell: ({ rule }) => cellOf(rule) },
   { head: 'outcome', isNumber: true, rank: 0, cell: ({ outcome }) => cellOf(outcome) },
-  { head: 'max', isNumber: true, rank: 2, cell: ({ outcome: { seedsToKill: { max } } }) => (max === null ? '-' : grouped(max)) },
-  { head: 'events', isNumber: true, rank: 3, cell: ({ outcome: { eventsToKill: { median } } }) => (median === null ? '-' : compact(median)) },
+  {
+    head: 'max',
+    isNumber: true,
+    rank: 2,
+    cell: ({
+      outcome: {
+        seedsToKill: { max },
+      },
+    }) => (max === null ? '-' : grouped(max)),
+  },
+  {
+    head: 'events',
+    isNumber: true,
+    rank: 3,
+    cell: ({
+      outcome: {
+        eventsToKill: { median },
+      },
+    }) => (median === null ? '-' : compact(median)),
+  },
   { head: 'time', isNumber: true, rank: 8, cell: timeText },
   { head: 'client', isNumber: true, rank: 7, cell: ({ client }) => cellOf(client) },
   { head: 'found by', isNumber: false, rank: 1, cell: ({ by }) => by ?? '' },
@@ -74,7 +115,8 @@ const GAP = 2;
 
 /** Leaves out columns until the table fits. */
 function columnsThatFit(mutants: readonly MutantResult[], width: number): readonly Column[] {
-  const widthOf = ({ head, cell }: Column): number => Math.max(head.length, ...mutants.map((mutant) => cell(mutant, PLAIN).length)) + GAP;
+  const widthOf = ({ head, cell }: Column): number =>
+    Math.max(head.length, ...mutants.map((mutant) => cell(mutant, PLAIN).length)) + GAP;
   let columns = COLUMNS;
   let needed = columns.reduce((sum, column) => sum + widthOf(column), -GAP);
   for (let rank = COLUMNS.length; rank > 0 && needed > width; rank--) {
@@ -89,15 +131,26 @@ function columnsThatFit(mutants: readonly MutantResult[], width: number): readon
  * trials`.
  */
 export function confidenceText(spreads: readonly Spread[]): string {
-  const distinct = [...new Map(spreads.map(({ trials, confidence }) => [trials, confidence]))].sort(([one], [other]) => other - one);
+  const distinct = [...new Map(spreads.map(({ trials, confidence }) => [trials, confidence]))].sort(
+    ([one], [other]) => other - one,
+  );
   if (distinct.length === 0) return 'no trials';
-  return distinct.map(([trials, confidence]) => `${trials === 1 ? 'unknown' : `${(100 * confidence).toFixed(1)} %`} after ${counted(trials, 'trial')}`).join(', ');
+  return distinct
+    .map(
+      ([trials, confidence]) =>
+        `${trials === 1 ? 'unknown' : `${(100 * confidence).toFixed(1)} %`} after ${counted(trials, 'trial')}`,
+    )
+    .join(', ');
 }
 
 function controlLines(controls: readonly ControlResult[], paint: Paint): readonly string[] {
   if (controls.length === 0) return [];
   const rows = controls.map((control) => [
-    control.id, control.expect, control.held ? paint.good('yes') : paint.bad('no'), grouped(control.seeds), whatCameOf(control),
+    control.id,
+    control.expect,
+    control.held ? paint.good('yes') : paint.bad('no'),
+    grouped(control.seeds),
+    whatCameOf(control),
   ]);
   return [table(['control', 'expected', 'as expected', 'seeds', 'result'], rows, [3]), ''];
 }
@@ -108,7 +161,8 @@ function controlLines(controls: readonly ControlResult[], paint: Paint): readonl
  */
 export function missedText({ killed, unreachable, tookEffect }: MutantResult): string | null {
   if (killed || unreachable !== null || tookEffect === null) return null;
-  if (tookEffect === 0) return 'its change never took effect, because another rule masks it or no run needed the changed rule';
+  if (tookEffect === 0)
+    return 'its change never took effect, because another rule masks it or no run needed the changed rule';
   return `its change took effect ${counted(tookEffect, 'time')}`;
 }
 
@@ -117,14 +171,21 @@ export function byArea(
   mutants: readonly MutantResult[],
 ): readonly (readonly [title: string, mutants: readonly MutantResult[]])[] {
   return [...new Set(mutants.map(({ area }) => area))].map((area) => [
-    `${area.charAt(0).toUpperCase()}${area.slice(1).replaceAll('-', ' ')}`, mutants.filter((mutant) => mutant.area === area),
+    `${area.charAt(0).toUpperCase()}${area.slice(1).replaceAll('-', ' ')}`,
+    mutants.filter((mutant) => mutant.area === area),
   ]);
 }
 
 /** How many mutants violations of class `client` revealed in every trial. */
 export function clientsText({ mutants, stopAt }: MutantsResult): string {
   const reachable = mutants.filter(({ unreachable }) => unreachable === null);
-  const noticed = reachable.filter(({ client: { seedsToKill: { kills, trials } } }) => trials > 0 && kills === trials);
+  const noticed = reachable.filter(
+    ({
+      client: {
+        seedsToKill: { kills, trials },
+      },
+    }) => trials > 0 && kills === trials,
+  );
   const how = stopAt === 'client' ? '' : ' before the trial ended (use --stop-at client to continue until they do)';
   return `Clients alone noticed ${noticed.length} of ${counted(reachable.length, 'mutant')} in every trial${how}.`;
 }
@@ -133,7 +194,9 @@ export function clientsText({ mutants, stopAt }: MutantsResult): string {
 export function whatCameOf({ expect, shown, shownBy, by, seedsToSpeak, seeds }: ControlResult): string {
   if (by !== null) return `${by} reported a violation after ${counted(seedsToSpeak ?? 0, 'seed')}`;
   if (expect === 'caught') return `no violation in ${counted(seeds, 'seed')}`;
-  return shown === 0 ? `${shownBy} never occurred` : `no violation, and ${shownBy} occurred ${counted(shown ?? 0, 'time')}`;
+  return shown === 0
+    ? `${shownBy} never occurred`
+    : `no violation, and ${shownBy} occurred ${counted(shown ?? 0, 'time')}`;
 }
 
 function verdict({ mutants, controls }: MutantsResult, width: number, paint: Paint): readonly string[] {
@@ -144,11 +207,25 @@ function verdict({ mutants, controls }: MutantsResult, width: number, paint: Pai
     const text = `${survivors.length} of ${counted(reachable.length, 'mutant')} survived: ${survivors.join(', ')}`;
     lines.push(...wrap(text, width).map(paint.bad));
   } else if (reachable.length > 0) {
-    lines.push(paint.good(reachable.length === 1 ? 'the mutant was killed' : `all ${reachable.length} mutants were killed`));
+    lines.push(
+      paint.good(reachable.length === 1 ? 'the mutant was killed' : `all ${reachable.length} mutants were killed`),
+    );
   }
   const wrong = controls.filter(({ held }) => !held).map(({ id }) => id);
-  if (wrong.length > 0) lines.push(paint.bad(`${wrong.length} of ${counted(controls.length, 'control')} did not behave as expected: ${wrong.join(', ')}`));
-  else if (controls.length > 0) lines.push(paint.good(controls.length === 1 ? 'the control behaves as expected' : `all ${controls.length} controls behave as expected`));
+  if (wrong.length > 0)
+    lines.push(
+      paint.bad(
+        `${wrong.length} of ${counted(controls.length, 'control')} did not behave as expected: ${wrong.join(', ')}`,
+      ),
+    );
+  else if (controls.length > 0)
+    lines.push(
+      paint.good(
+        controls.length === 1
+          ? 'the control behaves as expected'
+          : `all ${controls.length} controls behave as expected`,
+      ),
+    );
   return lines.length === 0 ? [paint.doubtful('no search has finished')] : lines;
 }
 

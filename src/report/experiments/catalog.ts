@@ -37,27 +37,30 @@ export const EXPERIMENTS: readonly CatalogEntry[] = [
   {
     name: 'election-timeouts',
     tells: 'how long a cluster has no leader after a crash, compared with Figure 16 of the Raft paper',
-    seedsAre: 'trials for each row', usualSeeds: USUAL.electionTimeouts,
-    plan: ({ seeds = USUAL.electionTimeouts, from }) =>
-      planned(electionTimeouts(seeds, from), presentElectionTimeouts),
+    seedsAre: 'trials for each row',
+    usualSeeds: USUAL.electionTimeouts,
+    plan: ({ seeds = USUAL.electionTimeouts, from }) => planned(electionTimeouts(seeds, from), presentElectionTimeouts),
   },
   {
     name: 'timing',
     tells: 'whether a heartbeat interval and election timeouts are sensible, compared with similar settings',
-    seedsAre: 'trials for each setting', usualSeeds: USUAL.timing,
-    plan: ({ seeds = USUAL.timing, from, timing: asked }) =>
-      planned(timing({ ...asked, seeds, from }), presentTiming),
+    seedsAre: 'trials for each setting',
+    usualSeeds: USUAL.timing,
+    plan: ({ seeds = USUAL.timing, from, timing: asked }) => planned(timing({ ...asked, seeds, from }), presentTiming),
   },
   {
     name: 'reads',
     tells: 'what each of the five ways to read costs, and how often it returns stale data, compared with the theory',
-    seedsAre: 'runs with faults for each way to read', usualSeeds: USUAL.reads,
+    seedsAre: 'runs with faults for each way to read',
+    usualSeeds: USUAL.reads,
     plan: ({ seeds = USUAL.reads, from }) => planned(reads(seeds, from), presentReads),
   },
 ];
 
-function planned<Result extends object>(experiment: Experiment<Result>,
-  present: (result: Result) => Presentation): PlannedExperiment {
+function planned<Result extends object>(
+  experiment: Experiment<Result>,
+  present: (result: Result) => Presentation,
+): PlannedExperiment {
   return {
     trials: experiment.trials,
     conclude(samples) {

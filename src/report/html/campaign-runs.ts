@@ -14,12 +14,21 @@ import { capitalized, cellBar, htmlTable } from './parts.ts';
 export function faultSection({ summary, figures: { faults, runs } }: CampaignRecord): Markup | null {
   if (faults.length === 0) return null;
   const noun = nounOf(summary);
-  const rows = [...faults].sort((a, b) => b.runs - a.runs || b.times - a.times).map(({ fault, times, runs: struck }: FaultFigures) => [
-    faultName(fault), cellBar(struck / runs), percent(struck / runs), grouped(struck), grouped(times), perRun(times / struck),
-  ]);
+  const rows = [...faults]
+    .sort((a, b) => b.runs - a.runs || b.times - a.times)
+    .map(({ fault, times, runs: struck }: FaultFigures) => [
+      faultName(fault),
+      cellBar(struck / runs),
+      percent(struck / runs),
+      grouped(struck),
+      grouped(times),
+      perRun(times / struck),
+    ]);
   const figures = numberColumns(`Share of ${noun}s`, `${capitalized(noun)}s`, 'Times', `Times per ${noun}`);
-  return html`<section><h2>Faults</h2>
-${htmlTable(`Faults that took effect. Each ${noun} uses only some kinds of faults; the last column counts only ${noun}s with the fault.`, [...textColumns('Fault', ''), ...figures], rows)}</section>`;
+  return html`<section>
+    <h2>Faults</h2>
+    ${htmlTable(`Faults that took effect. Each ${noun} uses only some kinds of faults; the last column counts only ${noun}s with the fault.`, [...textColumns('Fault', ''), ...figures], rows)}
+  </section>`;
 }
 
 /** Converts a name such as `stallDisk` into words. */
@@ -33,19 +42,40 @@ function perRun(times: number): string {
 
 export function spreadSection({ summary, figures: { distributions, runs } }: CampaignRecord): Markup | null {
   if (distributions.length === 0) return null;
-  return html`<section><h2>Distribution of the runs</h2>
-<p class="soft">Each chart shows how one figure is distributed over ${counted(runs, 'run')}. The triangle marks the median; the largest 1 % are not drawn.${
-  summary.failed > 0 ? ' Runs that stop at a violation are short.' : ''} All times are virtual.</p>
-<div class="spread">${distributions.map(spreadCard)}</div></section>`;
+  return html`<section>
+    <h2>Distribution of the runs</h2>
+    <p class="soft">
+      Each chart shows how one figure is distributed over ${counted(runs, 'run')}. The triangle marks the median; the
+      largest 1 % are not drawn.${summary.failed > 0 ? ' Runs that stop at a violation are short.' : ''} All times are
+      virtual.
+    </p>
+    <div class="spread">${distributions.map(spreadCard)}</div>
+  </section>`;
 }
 
 function spreadCard(distribution: NamedDistribution): Markup {
   const { name, unit, median, p90, p99, max, mean } = distribution;
   const words = unit === 'us' ? spanWords : grouped;
-  const figures = [['median', median], ['mean', mean], ['90 %', p90], ['99 %', p99], ['max', max]] as const;
-  return html`<article class="card"><h3>${capitalized(name)}</h3>
-${miniHistogram(distribution, name, words)}
-<dl class="figures">${figures.map(([what, value]) => html`<div><dt>${what}</dt><dd>${words(value)}</dd></div>`)}</dl></article>`;
+  const figures = [
+    ['median', median],
+    ['mean', mean],
+    ['90 %', p90],
+    ['99 %', p99],
+    ['max', max],
+  ] as const;
+  return html`<article class="card">
+    <h3>${capitalized(name)}</h3>
+    ${miniHistogram(distribution, name, words)}
+    <dl class="figures">
+      ${figures.map(
+        ([what, value]) =>
+          html`<div>
+            <dt>${what}</dt>
+            <dd>${words(value)}</dd>
+          </div>`,
+      )}
+    </dl>
+  </article>`;
 }
 
 /** Formats a duration as `340 us`, `12.5 ms` or `3.28 s`, with three significant digits. */

@@ -41,35 +41,82 @@ export function killPlot(mutants: readonly MutantResult[], sought: CheckerClass,
   const bottom = top + row * rows.length + 6;
   const left = TEXT_LEFT + (isAbove ? 6 : Math.max(60, ...rows.map(({ id }) => widthOf(id, FONT))) + 12);
   const right = width - (isAbove ? 28 : ASIDE);
-  const scale = scaleLog().domain([1, Math.max(10, most)]).range([left, right]).nice();
+  const scale = scaleLog()
+    .domain([1, Math.max(10, most)])
+    .range([left, right])
+    .nice();
   const place = (seeds: number): number => rounded(scale(Math.max(1, seeds)));
   const powers = scale.ticks().filter((value) => /^1e/.test(value.toExponential()));
   const layout: Layout = { left, right: width - TEXT_LEFT, place, isAbove };
   return picture(words, { width, height: bottom + 44 }, [
-    ...powers.map((value) => element('g', {},
-      element('line', { x1: place(value), y1: top, x2: place(value), y2: bottom, stroke: value === 1 ? AXIS : GRID }),
-      textAt(place(value), bottom + 18, grouped(value), { 'text-anchor': 'middle' }))),
+    ...powers.map((value) =>
+      element(
+        'g',
+        {},
+        element('line', { x1: place(value), y1: top, x2: place(value), y2: bottom, stroke: value === 1 ? AXIS : GRID }),
+        textAt(place(value), bottom + 18, grouped(value), { 'text-anchor': 'middle' }),
+      ),
+    ),
     textAt((left + right) / 2, bottom + 36, 'seeds', { 'text-anchor': 'middle', 'fill': SOFT_INK }),
     ...rows.map((mutant, i) => killRow(mutant, sought, top + row * (i + 1) - ROW / 2 + 3, layout)),
   ]);
 }
 
-function killRow(mutant: MutantResult, sought: CheckerClass, middle: number, { left, right, place, isAbove }: Layout): string {
+function killRow(
+  mutant: MutantResult,
+  sought: CheckerClass,
+  middle: number,
+  { left, right, place, isAbove }: Layout,
+): string {
   const { id, seedsPerTrial } = mutant;
   const { values, median, low, high, trials, kills } = mutant[sought].seedsToKill;
   const from = place(low ?? seedsPerTrial);
   const to = place(high ?? seedsPerTrial);
   const missed = trials - kills;
   const wordsAt = isAbove ? middle - NAME_HEIGHT + 5 : middle + 4;
-  return element('g', {},
-    tooltip(`${id}: median ${median === null ? 'above the limit' : grouped(median)} of ${counted(trials, 'trial')}: ${values.map(grouped).join(', ')}`),
-    textAt(isAbove ? left + 5 : left - 12, wordsAt, id, { 'text-anchor': isAbove ? 'start' : 'end', 'font-size': FONT, 'fill': missed > 0 ? MARK : INK }),
-    kills > 0 && trials > 1 ? element('rect', {
-      'x': from - 5, 'y': middle - 6, 'width': to - from + 10, 'height': 12, 'rx': 6, 'fill': seriesColour(0), 'fill-opacity': 0.16,
-    }) : '',
-    ...values.map((seeds) => element('circle', { 'cx': place(seeds), 'cy': middle, 'r': 3.2, 'fill': seriesColour(0), 'fill-opacity': 0.6 })),
-    median === null ? '' : element('line', { 'x1': place(median), 'y1': middle - 7, 'x2': place(median), 'y2': middle + 7, 'stroke': INK, 'stroke-width': 2 }),
-    missed === 0 ? '' : textAt(right, wordsAt, `missed in ${missed} of ${trials}`, { 'text-anchor': 'end', 'font-size': 11, 'fill': MARK }));
+  return element(
+    'g',
+    {},
+    tooltip(
+      `${id}: median ${median === null ? 'above the limit' : grouped(median)} of ${counted(trials, 'trial')}: ${values.map(grouped).join(', ')}`,
+    ),
+    textAt(isAbove ? left + 5 : left - 12, wordsAt, id, {
+      'text-anchor': isAbove ? 'start' : 'end',
+      'font-size': FONT,
+      'fill': missed > 0 ? MARK : INK,
+    }),
+    kills > 0 && trials > 1
+      ? element('rect', {
+          'x': from - 5,
+          'y': middle - 6,
+          'width': to - from + 10,
+          'height': 12,
+          'rx': 6,
+          'fill': seriesColour(0),
+          'fill-opacity': 0.16,
+        })
+      : '',
+    ...values.map((seeds) =>
+      element('circle', { 'cx': place(seeds), 'cy': middle, 'r': 3.2, 'fill': seriesColour(0), 'fill-opacity': 0.6 }),
+    ),
+    median === null
+      ? ''
+      : element('line', {
+          'x1': place(median),
+          'y1': middle - 7,
+          'x2': place(median),
+          'y2': middle + 7,
+          'stroke': INK,
+          'stroke-width': 2,
+        }),
+    missed === 0
+      ? ''
+      : textAt(right, wordsAt, `missed in ${missed} of ${trials}`, {
+          'text-anchor': 'end',
+          'font-size': 11,
+          'fill': MARK,
+        }),
+  );
 }
 
 /**
@@ -85,4 +132,3 @@ function mostOf(mutant: MutantResult, sought: CheckerClass): number {
   const { values, high, trials } = mutant[sought].seedsToKill;
   return Math.max(1, values.at(-1) ?? 1, high ?? (trials > 1 ? mutant.seedsPerTrial : 1));
 }
-

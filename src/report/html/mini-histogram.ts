@@ -27,18 +27,36 @@ export function miniHistogram(figures: DistributionFigures, name: string, words:
   const bars = bins.map((inBin, i) => {
     const height = inBin === 0 ? 0 : Math.max(1.5, ((bottom - TOP) * inBin) / most);
     const from = min + step * i;
-    return element('rect', { x: barWidth * i, y: bottom - height, width: Math.max(1, barWidth - 1), height, fill: seriesColour(0) },
-      tooltip(`${step === 1 ? words(from) : `${words(from)} to ${words(from + step - 1)}`}: ${Math.round(inBin)} of ${count}`));
+    return element(
+      'rect',
+      { x: barWidth * i, y: bottom - height, width: Math.max(1, barWidth - 1), height, fill: seriesColour(0) },
+      tooltip(
+        `${step === 1 ? words(from) : `${words(from)} to ${words(from + step - 1)}`}: ${Math.round(inBin)} of ${count}`,
+      ),
+    );
   });
   const middle = (WIDTH * (median - min + 0.5)) / (step * bins.length);
-  return trustedMarkup(element('svg', {
-    'viewBox': `0 0 ${WIDTH} ${HEIGHT}`, 'role': 'img', 'font-size': 11, 'fill': SOFT_INK,
-    'aria-label': `${name}: from ${words(min)} to ${words(max)}, half of the runs at most ${words(median)}`,
-  }, ...bars,
-  element('line', { x1: 0, y1: bottom, x2: WIDTH, y2: bottom, stroke: SOFT_INK }),
-  element('path', { d: `M${Math.round(middle)},${bottom + 1}l-4,6h8z`, fill: INK }, tooltip(`median: ${words(median)}`)),
-  textAt(0, HEIGHT - 4, words(min)),
-  textAt(WIDTH, HEIGHT - 4, words(p99), { 'text-anchor': 'end' })));
+  return trustedMarkup(
+    element(
+      'svg',
+      {
+        'viewBox': `0 0 ${WIDTH} ${HEIGHT}`,
+        'role': 'img',
+        'font-size': 11,
+        'fill': SOFT_INK,
+        'aria-label': `${name}: from ${words(min)} to ${words(max)}, half of the runs at most ${words(median)}`,
+      },
+      ...bars,
+      element('line', { x1: 0, y1: bottom, x2: WIDTH, y2: bottom, stroke: SOFT_INK }),
+      element(
+        'path',
+        { d: `M${Math.round(middle)},${bottom + 1}l-4,6h8z`, fill: INK },
+        tooltip(`median: ${words(median)}`),
+      ),
+      textAt(0, HEIGHT - 4, words(min)),
+      textAt(WIDTH, HEIGHT - 4, words(p99), { 'text-anchor': 'end' }),
+    ),
+  );
 }
 
 /**

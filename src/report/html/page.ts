@@ -24,24 +24,27 @@ export interface HtmlPage {
 const POLICY = `default-src 'none'; script-src '${COPY_SCRIPT_HASH}'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'`;
 
 export function htmlPage({ title, body, style = '' }: HtmlPage): string {
-  return markupText(html`<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${POLICY}">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="color-scheme" content="light dark">
-<meta name="referrer" content="no-referrer">
-<title>${title}</title>
-<link rel="icon" href="data:,">
-<style>${trustedMarkup(PAGE_STYLE)}${trustedMarkup(style)}</style>
-</head>
-<body>
-<main>
-${body}
-</main>
-<script>${trustedMarkup(COPY_SCRIPT)}</script>
-</body>
-</html>
-`);
+  return markupText(
+    html`<!doctype html>
+      <html lang="en">
+        <head>
+          <meta charset="utf-8" />
+          <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
+          <meta name="viewport" content="width=device-width, initial-scale=1" />
+          <meta name="color-scheme" content="light dark" />
+          <meta name="referrer" content="no-referrer" />
+          <title>${title}</title>
+          <link rel="icon" href="data:," />
+          <style>
+            ${trustedMarkup(PAGE_STYLE)}${trustedMarkup(style)}
+          </style>
+        </head>
+        <body>
+          <main>${body}</main>
+          <script>
+            ${trustedMarkup(COPY_SCRIPT)};
+          </script>
+        </body>
+      </html> `,
+  );
 }

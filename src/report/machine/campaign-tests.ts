@@ -15,8 +15,14 @@ export function campaignTests(summary: CampaignSummary): TestReport {
     name: `campaign ${subject}, profile ${profile}`,
     summary: `${campaignVerdict(summary).word.toLowerCase()}: ${counted(seeds, noun)}, ${grouped(passed)} passed, ${failedWords(summary)}, ${grouped(unknown)} unknown`,
     wallSeconds,
-    properties: [['system', system], ['profile', profile], ...(mutant === null ? [] : [['mutant', mutant] as const]),
-      [`first ${noun}`, String(firstSeed)], [`${noun}s`, String(seeds)], ['digest', digest]],
+    properties: [
+      ['system', system],
+      ['profile', profile],
+      ...(mutant === null ? [] : [['mutant', mutant] as const]),
+      [`first ${noun}`, String(firstSeed)],
+      [`${noun}s`, String(seeds)],
+      ['digest', digest],
+    ],
     tests: [...signatureTests(summary), ...seedTests(summary)],
   };
 }
@@ -27,14 +33,29 @@ function signatureTests(summary: CampaignSummary): readonly TestResult[] {
     const { signature, checker, known } = group;
     const violation = told.get(signature);
     if (known !== null) {
-      return { group: checker, name: signature, status: 'skipped', message: `known (${known}): ${countWords(group, summary)}`,
-        details: [], file: known, command: null };
+      return {
+        group: checker,
+        name: signature,
+        status: 'skipped',
+        message: `known (${known}): ${countWords(group, summary)}`,
+        details: [],
+        file: known,
+        command: null,
+      };
     }
     return {
-      group: checker, name: signature, status: 'failed', message: violation?.message ?? countWords(group, summary),
-      details: [...violation?.evidence ?? [], countWords(group, summary), ...(violation === undefined ? [] : [`see ${violation.source}`]),
-        ...(group.shrunk === null ? [] : [`shrunk: ${group.shrunk.file}`])],
-      file: violation?.case ?? null, command: violation?.replay ?? null,
+      group: checker,
+      name: signature,
+      status: 'failed',
+      message: violation?.message ?? countWords(group, summary),
+      details: [
+        ...(violation?.evidence ?? []),
+        countWords(group, summary),
+        ...(violation === undefined ? [] : [`see ${violation.source}`]),
+        ...(group.shrunk === null ? [] : [`shrunk: ${group.shrunk.file}`]),
+      ],
+      file: violation?.case ?? null,
+      command: violation?.replay ?? null,
     };
   });
 }
@@ -51,10 +72,32 @@ function seedTests(summary: CampaignSummary): readonly TestResult[] {
   const plain = { group: 'seeds', details: [], file: null, command: null };
   const isEmpty = seeds === 0 && error === undefined;
   return [
-    ...(passed === 0 ? [] : [{ ...plain, name: `${noun}s that passed`, status: 'passed' as const, message: `${grouped(passed)} of ${grouped(seeds)}` }]),
-    ...(unknown === 0 ? [] : [{ ...plain, name: `${noun}s without a verdict`, status: 'unknown' as const,
-      message: `${counted(unknown, noun)} without a verdict`, details: undecided.slice(0, 20).map(({ seed, reason }) => `${noun} ${seed}: ${reason}`) }]),
-    ...(error === undefined ? [] : [{ ...plain, name: 'the campaign', status: 'unknown' as const, message: `ended early: ${error}` }]),
-    ...(isEmpty && failed === 0 ? [{ ...plain, name: 'the campaign', status: 'unknown' as const, message: `no ${noun} was run` }] : []),
+    ...(passed === 0
+      ? []
+      : [
+          {
+            ...plain,
+            name: `${noun}s that passed`,
+            status: 'passed' as const,
+            message: `${grouped(passed)} of ${grouped(seeds)}`,
+          },
+        ]),
+    ...(unknown === 0
+      ? []
+      : [
+          {
+            ...plain,
+            name: `${noun}s without a verdict`,
+            status: 'unknown' as const,
+            message: `${counted(unknown, noun)} without a verdict`,
+            details: undecided.slice(0, 20).map(({ seed, reason }) => `${noun} ${seed}: ${reason}`),
+          },
+        ]),
+    ...(error === undefined
+      ? []
+      : [{ ...plain, name: 'the campaign', status: 'unknown' as const, message: `ended early: ${error}` }]),
+    ...(isEmpty && failed === 0
+      ? [{ ...plain, name: 'the campaign', status: 'unknown' as const, message: `no ${noun} was run` }]
+      : []),
   ];
 }

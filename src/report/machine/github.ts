@@ -15,22 +15,32 @@ export function githubAnnotations({ name, summary, tests }: TestReport): string 
     ...wrong.slice(0, MOST).map(annotation),
     ...(more > 0 ? [workflowCommand('warning', { title: name }, `and ${more} more`)] : []),
     workflowCommand('notice', { title: name }, summary),
-  ].map((line) => `${line}\n`).join('');
+  ]
+    .map((line) => `${line}\n`)
+    .join('');
 }
 
 function annotation(test: TestResult): string {
   const { group, name, file, status } = test;
-  return workflowCommand(status === 'failed' ? 'error' : 'warning', {
-    title: `${group}: ${name}`, ...(file === null ? {} : { file }),
-  }, detailText(test));
+  return workflowCommand(
+    status === 'failed' ? 'error' : 'warning',
+    { title: `${group}: ${name}`, ...(file === null ? {} : { file }) },
+    detailText(test),
+  );
 }
 
 /**
  * Formats a workflow command. Line breaks end a command, and commas and colons separate its properties, so
  * these characters are escaped.
  */
-function workflowCommand(command: 'error' | 'warning' | 'notice', properties: { readonly [name: string]: string }, message: string): string {
-  const told = Object.entries(properties).map(([key, value]) => `${key}=${escapedProperty(value)}`).join(',');
+function workflowCommand(
+  command: 'error' | 'warning' | 'notice',
+  properties: { readonly [name: string]: string },
+  message: string,
+): string {
+  const told = Object.entries(properties)
+    .map(([key, value]) => `${key}=${escapedProperty(value)}`)
+    .join(',');
   return `::${command} ${told}::${escapedData(message)}`;
 }
 

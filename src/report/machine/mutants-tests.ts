@@ -13,10 +13,16 @@ export function mutantsTests(result: MutantsResult): TestReport {
   const wrong = tests.filter(({ status }) => status === 'failed').length;
   return {
     name: `mutants of ${system}`,
-    summary: `${counted(mutants.length, 'mutant')} and ${counted(controls.length, 'control')}, ${wrong} with an unexpected result; ${
-      counted(seeds, 'seed')}, ${counted(events, 'event')}${interrupted ? '; interrupted' : ''}`,
+    summary: `${counted(mutants.length, 'mutant')} and ${counted(controls.length, 'control')}, ${wrong} with an unexpected result; ${counted(
+      seeds,
+      'seed',
+    )}, ${counted(events, 'event')}${interrupted ? '; interrupted' : ''}`,
     wallSeconds,
-    properties: [['system', system], ['version', programVersion], ['class', stopAt]],
+    properties: [
+      ['system', system],
+      ['version', programVersion],
+      ['class', stopAt],
+    ],
     tests,
   };
 }
@@ -27,16 +33,30 @@ function mutantTest(mutant: MutantResult, stopAt: MutantsResult['stopAt']): Test
   const plain = { group: `mutants.${area}`, name: id, file: null, command: replay };
   if (unreachable !== null) return { ...plain, status: 'skipped', message: `unreachable: ${unreachable}`, details: [] };
   if (!killed) {
-    return { ...plain, status: 'failed', message: `not found: ${kills} of ${counted(trials, 'trial')} of ${counted(seedsPerTrial, 'seed')} found it`,
-      details: [explanation, source] };
+    return {
+      ...plain,
+      status: 'failed',
+      message: `not found: ${kills} of ${counted(trials, 'trial')} of ${counted(seedsPerTrial, 'seed')} found it`,
+      details: [explanation, source],
+    };
   }
-  return { ...plain, status: 'passed', message: `found after ${cellOf(mutant[stopAt])} seeds by ${mutant.by ?? 'an unknown checker'}`, details: [] };
+  return {
+    ...plain,
+    status: 'passed',
+    message: `found after ${cellOf(mutant[stopAt])} seeds by ${mutant.by ?? 'an unknown checker'}`,
+    details: [],
+  };
 }
 
 function controlTest(control: ControlResult): TestResult {
   const { id, held, expect, explanation, source } = control;
   return {
-    group: 'controls', name: id, status: held ? 'passed' : 'failed', message: `expected ${expect}: ${whatCameOf(control)}`,
-    details: held ? [] : [explanation, source], file: null, command: null,
+    group: 'controls',
+    name: id,
+    status: held ? 'passed' : 'failed',
+    message: `expected ${expect}: ${whatCameOf(control)}`,
+    details: held ? [] : [explanation, source],
+    file: null,
+    command: null,
   };
 }

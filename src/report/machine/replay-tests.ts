@@ -8,8 +8,12 @@ import type { TestReport, TestResult } from './test-report.ts';
 export function corpusTests({ cases, different }: CorpusResult, folder: string): TestReport {
   return {
     name: `replay ${folder}`,
-    summary: different === 0 ? `${counted(cases.length, 'case')}, all as expected` : `${counted(cases.length, 'case')}, ${different} with an unexpected result`,
-    wallSeconds: null, properties: [],
+    summary:
+      different === 0
+        ? `${counted(cases.length, 'case')}, all as expected`
+        : `${counted(cases.length, 'case')}, ${different} with an unexpected result`,
+    wallSeconds: null,
+    properties: [],
     tests: cases.map(caseTest),
   };
 }
@@ -17,9 +21,13 @@ export function corpusTests({ cases, different }: CorpusResult, folder: string):
 function caseTest({ file, verdict, found, expected, asExpected, sameDigest, replay }: CorpusEntry): TestResult {
   const wanted = expected ?? 'passed';
   return {
-    group: 'cases', name: file, status: asExpected ? 'passed' : 'failed',
+    group: 'cases',
+    name: file,
+    status: asExpected ? 'passed' : 'failed',
     message: asExpected ? `${wanted}, as expected` : `expected ${wanted}, found ${found ?? verdict}`,
-    details: sameDigest === false ? ['the run differs from the recorded one'] : [], file, command: replay,
+    details: sameDigest === false ? ['the run differs from the recorded one'] : [],
+    file,
+    command: replay,
   };
 }
 
@@ -32,13 +40,38 @@ export function replayTests(result: ReplayResult, command: string, file: string 
   return {
     name: `replay ${subject}`,
     summary: `${verdict}: ${counted(events, 'event')}, digest ${digest}`,
-    wallSeconds: null, properties: [['digest', digest]],
+    wallSeconds: null,
+    properties: [['digest', digest]],
     tests: [
       ...violations.map(({ signature, message, evidence = [], event, source }): TestResult => ({
-        ...plain, name: signature, status: 'failed', message, details: [...evidence, `at event ${grouped(event)}; see ${source}`],
+        ...plain,
+        name: signature,
+        status: 'failed',
+        message,
+        details: [...evidence, `at event ${grouped(event)}; see ${source}`],
       })),
-      ...(violations.length > 0 ? [] : [{ ...plain, name, status: verdict === 'passed' ? 'passed' as const : 'unknown' as const, message: unknown ?? '', details: [] }]),
-      ...(deterministic === false ? [{ ...plain, name: 'determinism', status: 'failed' as const, message: 'a second run had different events', details: [] }] : []),
+      ...(violations.length > 0
+        ? []
+        : [
+            {
+              ...plain,
+              name,
+              status: verdict === 'passed' ? ('passed' as const) : ('unknown' as const),
+              message: unknown ?? '',
+              details: [],
+            },
+          ]),
+      ...(deterministic === false
+        ? [
+            {
+              ...plain,
+              name: 'determinism',
+              status: 'failed' as const,
+              message: 'a second run had different events',
+              details: [],
+            },
+          ]
+        : []),
     ],
   };
 }

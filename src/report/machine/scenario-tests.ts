@@ -14,7 +14,10 @@ export interface PlayedScenario {
 export function scenarioTests(played: readonly PlayedScenario[]): TestReport {
   const failed = played.filter(({ result }) => !result.passed).length;
   return {
-    name: 'scenarios', summary: `${counted(played.length, 'scenario')}, ${failed} failed`, wallSeconds: null, properties: [],
+    name: 'scenarios',
+    summary: `${counted(played.length, 'scenario')}, ${failed} failed`,
+    wallSeconds: null,
+    properties: [],
     tests: played.map(scenarioTest),
   };
 }
@@ -26,7 +29,12 @@ function scenarioTest({ result, command, file }: PlayedScenario): TestResult {
     ...violations.map(({ checker, message }) => `${checker}: ${message}`),
   ];
   return {
-    group: `scenarios${mutant === null ? '' : `.${mutant}`}`, name, status: passed ? 'passed' : 'failed',
-    message: passed ? '' : wrong[0] ?? 'it failed', details: passed ? [] : [...wrong.slice(1), title, source], file, command,
+    group: `scenarios${mutant === null ? '' : `.${mutant}`}`,
+    name,
+    status: passed ? 'passed' : 'failed',
+    message: passed ? '' : (wrong[0] ?? 'it failed'),
+    details: passed ? [] : [...wrong.slice(1), title, source],
+    file,
+    command,
   };
 }

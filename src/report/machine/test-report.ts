@@ -36,5 +36,8 @@ export interface TestResult {
  * start a line that a CI system interprets as a command.
  */
 export function detailText({ message, details, command }: TestResult): string {
-  return [message, ...details, ...(command === null ? [] : [`replay: ${command}`])].filter((line) => line !== '').map(printable).join('\n');
+  return [message, ...details, ...(command === null ? [] : [`replay: ${command}`])]
+    .filter((line) => line !== '')
+    .map(printable)
+    .join('\n');
 }

@@ -29,7 +29,9 @@ const PAUSE_PART = 10;
  * because faults have no effect there.
  */
 export function availableFaults(
-  view: RunView, event: number, system: Pick<System, 'timers'>,
+  view: RunView,
+  event: number,
+  system: Pick<System, 'timers'>,
 ): readonly AvailableFault[] {
   const atUs = view.events.timeUs[event] ?? view.endUs;
   if (!mayStrike(view, atUs)) return [];
@@ -37,11 +39,23 @@ export function availableFaults(
     ...view.nodes.flatMap((node) => ofNode(view, node, atUs, system.timers)),
     ...ofLinks(view, atUs),
     ...ofGroups(view, atUs),
-  ].map(({ action, nodes }) => ({ action, nodes, text: tellFault(action, { subject: null, nodes: view.nodes, command: String }) }));
+  ].map(({ action, nodes }) => ({
+    action,
+    nodes,
+    text: tellFault(action, { subject: null, nodes: view.nodes, command: String }),
+  }));
 }
 
 /** Whether a fault at this time has an effect. The final heal ends all faults. */
-function mayStrike({ testCase: { plan: { phases } }, endUs }: RunView, atUs: Micros): boolean {
+function mayStrike(
+  {
+    testCase: {
+      plan: { phases },
+    },
+    endUs,
+  }: RunView,
+  atUs: Micros,
+): boolean {
   return atUs < endUs && (phases.calmUs > 0 ? atUs < phases.chaosUs : atUs <= phases.chaosUs);
 }
 
@@ -54,24 +68,30 @@ function ofNode(view: RunView, node: NodeId, atUs: Micros, timers: readonly stri
   switch (span?.state) {
     case undefined:
     case 'refused':
-    case 'retired': return [];
-    case 'down': return [offer({ type: 'restart', node })];
-    case 'paused': return [offer({ type: 'crash', node })];
-    default: return [
-      offer({ type: 'crash', node }),
-      offer({ type: 'pause', node, forUs: Math.ceil(view.testCase.plan.phases.chaosUs / PAUSE_PART) }),
-      ...timers.map((timer) => offer({ type: 'fireTimer', node, timer })),
-    ];
+    case 'retired':
+      return [];
+    case 'down':
+      return [offer({ type: 'restart', node })];
+    case 'paused':
+      return [offer({ type: 'crash', node })];
+    default:
+      return [
+        offer({ type: 'crash', node }),
+        offer({ type: 'pause', node, forUs: Math.ceil(view.testCase.plan.phases.chaosUs / PAUSE_PART) }),
+        ...timers.map((timer) => offer({ type: 'fireTimer', node, timer })),
+      ];
   }
 }
 
 function ofLinks(view: RunView, atUs: Micros): readonly Offer[] {
   const { nodes } = view;
   const closed = closedAt(view, atUs);
-  const isOpen = (from: NodeId, to: NodeId): boolean =>
-    !closed.some((link) => link.from === from && link.to === to);
-  return nodes.flatMap((from) => nodes.filter((to) => to !== from && isOpen(from, to))
-    .map((to) => ({ action: { type: 'cut', from, to }, nodes: [from, to] })));
+  const isOpen = (from: NodeId, to: NodeId): boolean => !closed.some((link) => link.from === from && link.to === to);
+  return nodes.flatMap((from) =>
+    nodes
+      .filter((to) => to !== from && isOpen(from, to))
+      .map((to) => ({ action: { type: 'cut', from, to }, nodes: [from, to] })),
+  );
 }
 
 /**

@@ -21,7 +21,7 @@ export function cutSpans(events: readonly TracedEvent[], all: readonly NodeId[],
       if (happening.type !== 'fault') continue;
       const { action, subject } = happening;
       if (action.type === 'heal') heal(timeUs);
-      const nodeOf = (target: Target): NodeId => (target === 'subject' ? subject ?? 0 : target);
+      const nodeOf = (target: Target): NodeId => (target === 'subject' ? (subject ?? 0) : target);
       const nodes = typeOf(action).separates?.(action, nodeOf, all) ?? [];
       if (nodes.length === 0) continue;
       const toUs = timeUs + ('forUs' in action ? action.forUs : Infinity);

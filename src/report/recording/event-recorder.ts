@@ -7,8 +7,17 @@ import type { EventColumns, EventKind } from './run-view.ts';
 import type { Thrown } from './thrown.ts';
 
 const KINDS: { readonly [occurrence in Occurrence]: EventKind } = {
-  message: 'message', timer: 'timer', sync: 'disk', resume: 'disk',
-  client: 'client', request: 'request', answer: 'client', boot: 'boot', fault: 'fault', faultEnd: 'fault', heal: 'phase',
+  message: 'message',
+  timer: 'timer',
+  sync: 'disk',
+  resume: 'disk',
+  client: 'client',
+  request: 'request',
+  answer: 'client',
+  boot: 'boot',
+  fault: 'fault',
+  faultEnd: 'fault',
+  heal: 'phase',
 };
 
 export class EventRecorder {
@@ -19,7 +28,9 @@ export class EventRecorder {
 
   /** The `Watcher` for the run. */
   readonly watch = (moment: Moment): Observer => {
-    const about = (node: NodeId): void => { this.about(node); };
+    const about = (node: NodeId): void => {
+      this.about(node);
+    };
     return {
       began: (occurrence) => {
         this.timeUs.push(moment.nowUs);
@@ -28,7 +39,7 @@ export class EventRecorder {
         this.kind.push(KINDS[occurrence]);
       },
       fault: (action, subject) => {
-        if ('node' in action) about(action.node === 'subject' ? subject ?? 0 : action.node);
+        if ('node' in action) about(action.node === 'subject' ? (subject ?? 0) : action.node);
       },
       booted: about,
       refused: about,

@@ -41,7 +41,9 @@ export class LandmarkRecorder {
       phase: (name) => {
         if (name === 'heal') add('fault', null, 'network heals, all faults end and crashed nodes restart');
       },
-      crashed: (node, damage) => { add('crash', node, `node ${node} ${tellCrash(damage)}`); },
+      crashed: (node, damage) => {
+        add('crash', node, `node ${node} ${tellCrash(damage)}`);
+      },
       booted: (node) => {
         if (this.booted.has(node)) add('restart', node, `node ${node} restarts`);
         this.booted.add(node);
@@ -53,18 +55,35 @@ export class LandmarkRecorder {
   drawn(node: NodeId, picture: NodePicture | null, event: number, timeUs: Micros): void {
     const leads = picture?.role === 'leader' ? picture.term : null;
     if (leads !== null && leads !== this.ledTerms.get(node)) {
-      this.landmarks.push({ type: 'election', event, timeUs, node, text: `node ${node} becomes leader of term ${leads}` });
+      this.landmarks.push({
+        type: 'election',
+        event,
+        timeUs,
+        node,
+        text: `node ${node} becomes leader of term ${leads}`,
+      });
     }
     this.ledTerms.set(node, leads);
     if (picture === null || picture.commitIndex <= this.commitIndex) return;
     this.commitIndex = picture.commitIndex;
-    this.landmarks.push({ type: 'commit', event, timeUs, node, text: `node ${node} commits up to index ${this.commitIndex}` });
+    this.landmarks.push({
+      type: 'commit',
+      event,
+      timeUs,
+      node,
+      text: `node ${node} commits up to index ${this.commitIndex}`,
+    });
   }
 
   /** Sorted by event. */
   finish(violations: readonly Violation[]): readonly Landmark[] {
-    const seen = violations.map(({ event, timeUs, node, checker, message }): Landmark => (
-      { type: 'violation', event, timeUs, node, text: `${checker}: ${message}` }));
+    const seen = violations.map(({ event, timeUs, node, checker, message }): Landmark => ({
+      type: 'violation',
+      event,
+      timeUs,
+      node,
+      text: `${checker}: ${message}`,
+    }));
     return [...this.landmarks, ...seen].sort((one, other) => one.event - other.event);
   }
 }

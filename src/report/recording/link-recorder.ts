@@ -13,7 +13,9 @@ export class LinkRecorder {
 
   /** The `Watcher` for the run. */
   readonly watch = (moment: Moment): Observer => ({
-    linkChanged: (from, to, open) => { this.change(from, to, open, moment.nowUs); },
+    linkChanged: (from, to, open) => {
+      this.change(from, to, open, moment.nowUs);
+    },
   });
 
   /** Sorted by the time at which the links closed. */

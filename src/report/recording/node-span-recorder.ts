@@ -30,11 +30,21 @@ export class NodeSpanRecorder {
 
   /** The `Watcher` for the run. */
   readonly watch = (moment: Moment): Observer => ({
-    booted: (node) => { this.mark(node, moment.nowUs, UP); },
-    crashed: (node) => { this.mark(node, moment.nowUs, DOWN); },
-    refused: (node) => { this.mark(node, moment.nowUs, REFUSED); },
-    retired: (node) => { this.mark(node, moment.nowUs, RETIRED); },
-    paused: (node, untilUs) => { this.pause(node, moment.nowUs, untilUs); },
+    booted: (node) => {
+      this.mark(node, moment.nowUs, UP);
+    },
+    crashed: (node) => {
+      this.mark(node, moment.nowUs, DOWN);
+    },
+    refused: (node) => {
+      this.mark(node, moment.nowUs, REFUSED);
+    },
+    retired: (node) => {
+      this.mark(node, moment.nowUs, RETIRED);
+    },
+    paused: (node, untilUs) => {
+      this.pause(node, moment.nowUs, untilUs);
+    },
     phase: (name) => {
       if (name === 'heal') for (const [node, { awake }] of this.courses) this.mark(node, moment.nowUs, awake);
     },
@@ -95,6 +105,5 @@ function spansOf(node: NodeId, marks: readonly Mark[], endUs: Micros): readonly 
     const last = kept.at(-1);
     if (last?.state !== mark.state || last.term !== mark.term) kept.push(mark);
   }
-  return kept.map(({ fromUs, state, term }, i) => (
-    { node, fromUs, toUs: kept[i + 1]?.fromUs ?? endUs, state, term }));
+  return kept.map(({ fromUs, state, term }, i) => ({ node, fromUs, toUs: kept[i + 1]?.fromUs ?? endUs, state, term }));
 }

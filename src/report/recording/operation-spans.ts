@@ -9,7 +9,9 @@ import type { OperationSpan } from './run-view.ts';
  * `endUs`.
  */
 export function operationSpans(
-  events: readonly TracedEvent[], narrator: Narrator, endUs: Micros,
+  events: readonly TracedEvent[],
+  narrator: Narrator,
+  endUs: Micros,
 ): readonly OperationSpan[] {
   /** By client and operation number. */
   const spans = new Map<string, OperationSpan>();
@@ -18,8 +20,15 @@ export function operationSpans(
       if (happening.type === 'invoked') {
         const { client, operation } = happening;
         spans.set(`${client}/${operation}`, {
-          client, operation, command: narrator.command(happening.command),
-          invokedAt: event, fromUs: timeUs, returnedAt: null, toUs: endUs, answer: null, outcome: 'open',
+          client,
+          operation,
+          command: narrator.command(happening.command),
+          invokedAt: event,
+          fromUs: timeUs,
+          returnedAt: null,
+          toUs: endUs,
+          answer: null,
+          outcome: 'open',
         });
       } else if (happening.type === 'returned') {
         const name = `${happening.client}/${happening.operation}`;
@@ -34,9 +43,13 @@ export function operationSpans(
 
 function told(answer: Answer, narrator: Narrator): Pick<OperationSpan, 'answer' | 'outcome'> {
   switch (answer.type) {
-    case 'ok': return { answer: narrator.result?.(answer.result) ?? JSON.stringify(answer.result), outcome: 'ok' };
-    case 'fail': return { answer: answer.reason.replaceAll('-', ' '), outcome: 'fail' };
-    case 'redirect': return { answer: null, outcome: 'fail' };
-    case 'unknown': return { answer: null, outcome: 'unknown' };
+    case 'ok':
+      return { answer: narrator.result?.(answer.result) ?? JSON.stringify(answer.result), outcome: 'ok' };
+    case 'fail':
+      return { answer: answer.reason.replaceAll('-', ' '), outcome: 'fail' };
+    case 'redirect':
+      return { answer: null, outcome: 'fail' };
+    case 'unknown':
+      return { answer: null, outcome: 'unknown' };
   }
 }

@@ -10,7 +10,13 @@ import type { RunView } from './run-view.ts';
 
 /** The numbers of a picture that are stored as they are. */
 const NUMBERS = [
-  'term', 'commitIndex', 'appliedIndex', 'durableIndex', 'snapshotIndex', 'firstIndex', 'lastIndex',
+  'term',
+  'commitIndex',
+  'appliedIndex',
+  'durableIndex',
+  'snapshotIndex',
+  'firstIndex',
+  'lastIndex',
 ] as const;
 
 export function packPictures(view: RunView, texts: Numbered<string>): PackedPictures {
@@ -18,9 +24,22 @@ export function packPictures(view: RunView, texts: Numbered<string>): PackedPict
   const members = new Numbered<readonly NodeId[]>((list) => list.join());
   const packNode = (node: NodeId): PackedVersions => {
     const packed: PackedVersions = {
-      event: [], role: [], term: [], votedFor: [], leader: [], commitIndex: [], appliedIndex: [],
-      durableIndex: [], snapshotIndex: [], firstIndex: [], lastIndex: [], peers: [], members: [],
-      logFrom: [], cellTerm: [], cellText: [],
+      event: [],
+      role: [],
+      term: [],
+      votedFor: [],
+      leader: [],
+      commitIndex: [],
+      appliedIndex: [],
+      durableIndex: [],
+      snapshotIndex: [],
+      firstIndex: [],
+      lastIndex: [],
+      peers: [],
+      members: [],
+      logFrom: [],
+      cellTerm: [],
+      cellText: [],
     };
     // The first picture is always stored, because it is valid from the start.
     let last: NodePicture | null | undefined;
@@ -47,7 +66,10 @@ export function packPictures(view: RunView, texts: Numbered<string>): PackedPict
 }
 
 function packLog(
-  picture: NodePicture, before: NodePicture | null, packed: PackedVersions, texts: Numbered<string>,
+  picture: NodePicture,
+  before: NodePicture | null,
+  packed: PackedVersions,
+  texts: Numbered<string>,
 ): void {
   const from = firstDifference(picture, before);
   packed.logFrom.push(from);

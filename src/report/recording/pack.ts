@@ -18,8 +18,16 @@ export function packRecording(view: RunView): PackedRecording {
     pictures: packPictures(view, texts),
   };
   return {
-    format: 1, testCase, systemName, outcome, nodes, endUs, texts: texts.all, ...columns,
-    cutSpans: view.cutSpans, closedLinks: view.closedLinks,
+    format: 1,
+    testCase,
+    systemName,
+    outcome,
+    nodes,
+    endUs,
+    texts: texts.all,
+    ...columns,
+    cutSpans: view.cutSpans,
+    closedLinks: view.closedLinks,
     slices: view.violations.map((violation) => [...view.slice(violation)].sort((one, other) => one - other)),
   };
 }
@@ -28,43 +36,55 @@ type Texts = Numbered<string>;
 
 function packEvents({ events: { timeUs, cause, node, kind } }: RunView): PackedRecording['events'] {
   return {
-    timeUs: Array.from(timeUs), cause: Array.from(cause), node: Array.from(node),
+    timeUs: Array.from(timeUs),
+    cause: Array.from(cause),
+    node: Array.from(node),
     kind: kind.map((each) => EVENT_KINDS.indexOf(each)),
   };
 }
 
 function packTravels({ travels }: RunView, texts: Texts): PackedRecording['travels'] {
   return {
-    from: travels.map(({ from }) => from), to: travels.map(({ to }) => to),
-    type: travels.map(({ type }) => texts.of(type)), background: travels.map(({ background }) => background),
-    sentAt: travels.map(({ sentAt }) => sentAt), endUs: travels.map(({ endUs }) => endUs),
-    arrivedAt: travels.map(({ arrivedAt }) => arrivedAt), lost: travels.map(({ lost }) => maybe(lost, texts)),
+    from: travels.map(({ from }) => from),
+    to: travels.map(({ to }) => to),
+    type: travels.map(({ type }) => texts.of(type)),
+    background: travels.map(({ background }) => background),
+    sentAt: travels.map(({ sentAt }) => sentAt),
+    endUs: travels.map(({ endUs }) => endUs),
+    arrivedAt: travels.map(({ arrivedAt }) => arrivedAt),
+    lost: travels.map(({ lost }) => maybe(lost, texts)),
   };
 }
 
 function packNodeSpans({ nodeSpans }: RunView, texts: Texts): PackedRecording['nodeSpans'] {
   return {
-    node: nodeSpans.map(({ node }) => node), fromUs: nodeSpans.map(({ fromUs }) => fromUs),
-    toUs: nodeSpans.map(({ toUs }) => toUs), state: nodeSpans.map(({ state }) => texts.of(state)),
+    node: nodeSpans.map(({ node }) => node),
+    fromUs: nodeSpans.map(({ fromUs }) => fromUs),
+    toUs: nodeSpans.map(({ toUs }) => toUs),
+    state: nodeSpans.map(({ state }) => texts.of(state)),
     term: nodeSpans.map(({ term }) => term),
   };
 }
 
 function packOperations({ operations }: RunView, texts: Texts): PackedRecording['operations'] {
   return {
-    client: operations.map(({ client }) => client), operation: operations.map(({ operation }) => operation),
+    client: operations.map(({ client }) => client),
+    operation: operations.map(({ operation }) => operation),
     command: operations.map(({ command }) => texts.of(command)),
     invokedAt: operations.map(({ invokedAt }) => invokedAt),
     returnedAt: operations.map(({ returnedAt }) => returnedAt),
-    toUs: operations.map(({ toUs }) => toUs), answer: operations.map(({ answer }) => maybe(answer, texts)),
+    toUs: operations.map(({ toUs }) => toUs),
+    answer: operations.map(({ answer }) => maybe(answer, texts)),
     outcome: operations.map(({ outcome }) => outcome),
   };
 }
 
 function packLandmarks({ landmarks }: RunView, texts: Texts): PackedRecording['landmarks'] {
   return {
-    type: landmarks.map(({ type }) => type), event: landmarks.map(({ event }) => event),
-    timeUs: landmarks.map(({ timeUs }) => timeUs), node: landmarks.map(({ node }) => node),
+    type: landmarks.map(({ type }) => type),
+    event: landmarks.map(({ event }) => event),
+    timeUs: landmarks.map(({ timeUs }) => timeUs),
+    node: landmarks.map(({ node }) => node),
     text: landmarks.map(({ text }) => texts.of(text)),
   };
 }

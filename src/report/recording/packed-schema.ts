@@ -15,40 +15,71 @@ const text = z.string();
 /** A list of objects, for short lists that are not stored as columns. */
 const list = <Element extends z.ZodType>(element: Element) => z.array(element).readonly();
 
-const violation = z.strictObject({
-  checker: text, class: z.enum(['rule', 'outcome', 'client']), clause: text, signature: text, message: text,
-  evidence: list(text).exactOptional(), involves: list(number).exactOptional(),
-  missed: list(z.strictObject({ sentAt: number, to: number })).exactOptional(),
-  awaitedSince: number.exactOptional(), source: text, node: number.nullable(), event: number, timeUs: number,
-}).readonly();
+const violation = z
+  .strictObject({
+    checker: text,
+    class: z.enum(['rule', 'outcome', 'client']),
+    clause: text,
+    signature: text,
+    message: text,
+    evidence: list(text).exactOptional(),
+    involves: list(number).exactOptional(),
+    missed: list(z.strictObject({ sentAt: number, to: number })).exactOptional(),
+    awaitedSince: number.exactOptional(),
+    source: text,
+    node: number.nullable(),
+    event: number,
+    timeUs: number,
+  })
+  .readonly();
 
 const measure = z.strictObject({ name: text, unit: z.enum(['us', 'times']), value: number }).readonly();
 
-const outcome = z.strictObject({
-  verdict: z.enum(['passed', 'violated', 'unknown']), violations: list(violation),
-  unknown: text.nullable(), digest: text, events: number, virtualUs: number,
-  goals: z.record(text, number).readonly(), measures: list(measure).exactOptional(), tookEffect: number.exactOptional(),
-}).readonly();
+const outcome = z
+  .strictObject({
+    verdict: z.enum(['passed', 'violated', 'unknown']),
+    violations: list(violation),
+    unknown: text.nullable(),
+    digest: text,
+    events: number,
+    virtualUs: number,
+    goals: z.record(text, number).readonly(),
+    measures: list(measure).exactOptional(),
+    tookEffect: number.exactOptional(),
+  })
+  .readonly();
 
 /** All columns have the same length. Texts are stored as indexes of `texts`. */
 const travels = z.strictObject({
-  from: numbers, to: numbers, type: numbers, background: z.array(z.boolean()),
-  sentAt: numbers, endUs: numbers, arrivedAt: optional, lost: optional,
+  from: numbers,
+  to: numbers,
+  type: numbers,
+  background: z.array(z.boolean()),
+  sentAt: numbers,
+  endUs: numbers,
+  arrivedAt: optional,
+  lost: optional,
 });
 
-const nodeSpans = z.strictObject({
-  node: numbers, fromUs: numbers, toUs: numbers, state: numbers, term: optional,
-});
+const nodeSpans = z.strictObject({ node: numbers, fromUs: numbers, toUs: numbers, state: numbers, term: optional });
 
 const operations = z.strictObject({
-  client: numbers, operation: numbers, command: numbers, invokedAt: numbers, returnedAt: optional,
-  toUs: numbers, answer: optional,
+  client: numbers,
+  operation: numbers,
+  command: numbers,
+  invokedAt: numbers,
+  returnedAt: optional,
+  toUs: numbers,
+  answer: optional,
   outcome: z.array(z.enum(['ok', 'fail', 'unknown', 'open'])),
 });
 
 const landmarks = z.strictObject({
   type: z.array(z.enum(['election', 'commit', 'fault', 'crash', 'restart', 'violation'])),
-  event: numbers, timeUs: numbers, node: optional, text: numbers,
+  event: numbers,
+  timeUs: numbers,
+  node: optional,
+  text: numbers,
 });
 
 /**
@@ -58,10 +89,22 @@ const landmarks = z.strictObject({
  * entries from there on are in `cellTerm` and `cellText`, one picture after the other.
  */
 const versions = z.strictObject({
-  event: numbers, role: optional, term: numbers, votedFor: optional, leader: optional,
-  commitIndex: numbers, appliedIndex: numbers, durableIndex: numbers, snapshotIndex: numbers,
-  firstIndex: numbers, lastIndex: numbers, peers: numbers, members: numbers,
-  logFrom: numbers, cellTerm: numbers, cellText: numbers,
+  event: numbers,
+  role: optional,
+  term: numbers,
+  votedFor: optional,
+  leader: optional,
+  commitIndex: numbers,
+  appliedIndex: numbers,
+  durableIndex: numbers,
+  snapshotIndex: numbers,
+  firstIndex: numbers,
+  lastIndex: numbers,
+  peers: numbers,
+  members: numbers,
+  logFrom: numbers,
+  cellTerm: numbers,
+  cellText: numbers,
 });
 
 const peer = z.strictObject({ node: number, nextIndex: number, matchIndex: number, mode: text }).readonly();

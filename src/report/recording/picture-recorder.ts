@@ -8,8 +8,7 @@ import type { Micros, NodeId } from '../../protocol.ts';
 import type { NodePicture, Pictures } from '../../system-interface/picture.ts';
 
 /** Called when the picture of a node has changed. `picture` is null if the node is down. */
-export type OnDrawn =
-  (node: NodeId, picture: NodePicture | null, event: number, timeUs: Micros) => void;
+export type OnDrawn = (node: NodeId, picture: NodePicture | null, event: number, timeUs: Micros) => void;
 
 /** The pictures of one node. Each is valid from its event on. */
 export interface Versions {
@@ -45,9 +44,13 @@ export class PictureRecorder {
       changes(node);
     };
     return {
-      began: () => { this.draw(); },
+      began: () => {
+        this.draw();
+      },
       booted: isUp,
-      stepped: (node, _event, _effects, state) => { isUp(node, state); },
+      stepped: (node, _event, _effects, state) => {
+        isUp(node, state);
+      },
       persisted: changes,
       durable: changes,
       crashed: (node) => {

@@ -32,13 +32,18 @@ export function recordRun(testCase: Case, system: System): RunView {
   const links = new LinkRecorder();
   const landmarks = new LandmarkRecorder((command) => narrate.command(command));
   const pictures = system.pictures?.();
-  const drawn = pictures === undefined ? null : new PictureRecorder(plan.nodes, pictures, (...version) => {
-    spans.drawn(...version);
-    landmarks.drawn(...version);
-  });
+  const drawn =
+    pictures === undefined
+      ? null
+      : new PictureRecorder(plan.nodes, pictures, (...version) => {
+          spans.drawn(...version);
+          landmarks.drawn(...version);
+        });
   const recorders = [trace, closed, events, travels, spans, links, landmarks];
   const outcome = run(testCase, system, [
-    ...watchersOf(pictures), ...(drawn === null ? [] : [drawn.watch]), ...recorders.map(({ watch }) => watch),
+    ...watchersOf(pictures),
+    ...(drawn === null ? [] : [drawn.watch]),
+    ...recorders.map(({ watch }) => watch),
   ]);
   drawn?.draw();
   const { violations, virtualUs: endUs } = outcome;
@@ -46,7 +51,12 @@ export function recordRun(testCase: Case, system: System): RunView {
   const columns = events.columns(thrown);
   const operator = plan.workload.operator === undefined ? undefined : plan.workload.clients + 1;
   return {
-    testCase, systemName: system.name, outcome, violations, nodes: plan.nodes, endUs,
+    testCase,
+    systemName: system.name,
+    outcome,
+    violations,
+    nodes: plan.nodes,
+    endUs,
     events: columns,
     travels: travels.finish(endUs, thrown),
     nodeSpans: spans.finish(endUs),

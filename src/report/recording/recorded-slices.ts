@@ -12,13 +12,16 @@ import { hasNews } from '../runs/story.ts';
  * violation.
  */
 export function recordedSlices(
-  events: readonly TracedEvent[], cuts: CutWatch, narrator: Narrator,
+  events: readonly TracedEvent[],
+  cuts: CutWatch,
+  narrator: Narrator,
 ): (violation: Violation) => ReadonlySet<number> {
   const known = new Map<Violation, ReadonlySet<number>>();
-  return (violation) => getOrAdd(known, violation, () => {
-    const upTo = events.filter(({ event }) => event <= violation.event);
-    const isTold = hasNews(narrator)(upTo);
-    const { steps } = sliceIn(upTo, cuts, violation, narrator, { limit: undefined, isTold });
-    return new Set([...steps.map(({ traced }) => traced.event), violation.event]);
-  });
+  return (violation) =>
+    getOrAdd(known, violation, () => {
+      const upTo = events.filter(({ event }) => event <= violation.event);
+      const isTold = hasNews(narrator)(upTo);
+      const { steps } = sliceIn(upTo, cuts, violation, narrator, { limit: undefined, isTold });
+      return new Set([...steps.map(({ traced }) => traced.event), violation.event]);
+    });
 }

@@ -14,7 +14,10 @@ import type { Thrown } from './thrown.ts';
  * client number of the operator, if there is one.
  */
 export function recordedWords(
-  events: readonly TracedEvent[], narrator: Narrator, operator: number | undefined, thrown: Thrown | null,
+  events: readonly TracedEvent[],
+  narrator: Narrator,
+  operator: number | undefined,
+  thrown: Thrown | null,
 ): (event: number) => readonly string[] {
   const causes = new Causes(events);
   const byEvent = new Map<number, TracedEvent[]>();
@@ -22,6 +25,8 @@ export function recordedWords(
   return (event) => {
     const lines = (byEvent.get(event) ?? []).flatMap((traced) => tellEvent(traced, causes, narrator, operator));
     const sentences = lines.flatMap((line) => line.sentences);
-    return event === thrown?.event ? [...sentences, `node ${thrown.node} throws an error, which ends the run`] : sentences;
+    return event === thrown?.event
+      ? [...sentences, `node ${thrown.node} throws an error, which ends the run`]
+      : sentences;
   };
 }

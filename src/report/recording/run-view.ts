@@ -16,7 +16,16 @@ import type { PackedRecording } from './packed-schema.ts';
 export type EventKind = (typeof EVENT_KINDS)[number];
 
 export const EVENT_KINDS = [
-  'start', 'message', 'timer', 'disk', 'request', 'client', 'boot', 'crash', 'fault', 'phase',
+  'start',
+  'message',
+  'timer',
+  'disk',
+  'request',
+  'client',
+  'boot',
+  'crash',
+  'fault',
+  'phase',
 ] as const;
 
 export interface EventColumns {

@@ -35,13 +35,21 @@ export class TravelRecorder {
 
   /** The `Watcher` for the run. */
   readonly watch = (moment: Moment): Observer => ({
-    sent: (from, to, message) => { this.send(moment, from, to, message); },
-    duplicated: (from, to, message) => { this.send(moment, from, to, message); },
-    began: (occurrence) => { this.arrivalOf = occurrence === 'message' ? moment.cause : null; },
+    sent: (from, to, message) => {
+      this.send(moment, from, to, message);
+    },
+    duplicated: (from, to, message) => {
+      this.send(moment, from, to, message);
+    },
+    began: (occurrence) => {
+      this.arrivalOf = occurrence === 'message' ? moment.cause : null;
+    },
     stepped: (node, event) => {
       if (event.type === 'message') this.arrive(moment, node, event.message);
     },
-    undelivered: (_from, to, message, reason, sentAt) => { this.lose(moment, to, message, reason, sentAt); },
+    undelivered: (_from, to, message, reason, sentAt) => {
+      this.lose(moment, to, message, reason, sentAt);
+    },
   });
 
   /**
@@ -61,8 +69,15 @@ export class TravelRecorder {
     while (this.firstOf.length <= event) this.firstOf.push(this.travels.length);
     this.messages.push(message);
     this.travels.push({
-      from, to, type: message.type, background: this.isBackground(message, to),
-      sentUs: nowUs, sentAt: event, endUs: nowUs, arrivedAt: null, lost: null,
+      from,
+      to,
+      type: message.type,
+      background: this.isBackground(message, to),
+      sentUs: nowUs,
+      sentAt: event,
+      endUs: nowUs,
+      arrivedAt: null,
+      lost: null,
     });
   }
 

@@ -44,14 +44,26 @@ function logsOf(packed: PackedVersions, texts: readonly string[]): (row: number)
 }
 
 function pictureOf(
-  role: string, packed: PackedVersions, row: number, lists: PackedPictures, log: SharedLog<Cell>,
+  role: string,
+  packed: PackedVersions,
+  row: number,
+  lists: PackedPictures,
+  log: SharedLog<Cell>,
 ): NodePicture {
   const [firstIndex, lastIndex] = [at(packed.firstIndex, row), at(packed.lastIndex, row)];
   return {
-    role, term: at(packed.term, row), votedFor: at(packed.votedFor, row), leader: at(packed.leader, row),
-    commitIndex: at(packed.commitIndex, row), appliedIndex: at(packed.appliedIndex, row),
-    durableIndex: at(packed.durableIndex, row), snapshotIndex: at(packed.snapshotIndex, row), firstIndex, lastIndex,
-    peers: at(lists.peers, at(packed.peers, row)), members: at(lists.members, at(packed.members, row)),
+    role,
+    term: at(packed.term, row),
+    votedFor: at(packed.votedFor, row),
+    leader: at(packed.leader, row),
+    commitIndex: at(packed.commitIndex, row),
+    appliedIndex: at(packed.appliedIndex, row),
+    durableIndex: at(packed.durableIndex, row),
+    snapshotIndex: at(packed.snapshotIndex, row),
+    firstIndex,
+    lastIndex,
+    peers: at(lists.peers, at(packed.peers, row)),
+    members: at(lists.members, at(packed.members, row)),
     cell(index) {
       if (index < firstIndex || index > lastIndex) return null;
       const cell = log.entryAt(index);

@@ -22,7 +22,11 @@ export function demoIntroduction({ explanation, source }: Variant, width: number
 
 /** Describes one seed: in one line if it has no violation, in several lines if it has one. */
 export function demoSeed(
-  seed: number, { events }: Outcome, violation: Violation | undefined, width: number, paint: Paint,
+  seed: number,
+  { events }: Outcome,
+  violation: Violation | undefined,
+  width: number,
+  paint: Paint,
 ): readonly string[] {
   if (violation === undefined) return [`  seed ${seed}  ${paint.good('no violation')} in ${counted(events, 'event')}`];
   return [
@@ -40,20 +44,30 @@ export function demoShrinking({ before, after }: ShrinkResult, width: number): r
 
 /** Formats a size as `35 faults, 11 requests and 132 random decisions`. */
 function contents({ faults, operations, decisions }: RunSize): string {
-  const parts = [[faults, 'fault'], [operations, 'request'], [decisions, 'random decision']] as const;
+  const parts = [
+    [faults, 'fault'],
+    [operations, 'request'],
+    [decisions, 'random decision'],
+  ] as const;
   return enumerated(parts.filter(([count]) => count > 0).map(([count, noun]) => counted(count, noun)));
 }
 
 /** `survives`: whether Raft without the mutant passes the same faults. */
 export function demoStory(
-  steps: readonly StoryStep[], { message }: Violation, survives: boolean, width: number, paint: Paint,
+  steps: readonly StoryStep[],
+  { message }: Violation,
+  survives: boolean,
+  width: number,
+  paint: Paint,
 ): readonly string[] {
   return [
     ...steps.flatMap(({ subject, text }, i) => {
       const [first = '', ...more] = indented(`${subject} ${text}.`, width, '     ');
       return [`  ${i + 1}. ${first.trimStart()}`, ...more];
     }),
-    ...indented(message, width, '  => ').map((line, i) => (i === 0 ? paint.bad(line) : paint.bad(line.replace('=>', '  ')))),
+    ...indented(message, width, '  => ').map((line, i) =>
+      i === 0 ? paint.bad(line) : paint.bad(line.replace('=>', '  ')),
+    ),
     '',
     ...(survives ? [...wrap('With the rule in place, Raft survives the same faults.', width), ''] : []),
   ];

@@ -44,7 +44,8 @@ export class EventWords {
   }
 
   private linesOf(from: number, to: number): readonly Line[] {
-    return this.trace.events.filter(({ event }) => event >= from && event <= to)
+    return this.trace.events
+      .filter(({ event }) => event >= from && event <= to)
       .flatMap((traced) => tellEvent(traced, this.causes, this.narrator, this.operator));
   }
 }

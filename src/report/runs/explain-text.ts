@@ -30,7 +30,9 @@ export interface ExplainTextOptions {
 }
 
 export function explainText(
-  { violation, events, steps: all, omitted: earlier, summary, states = [] }: ExplainResult, options: ExplainTextOptions, paint: Paint,
+  { violation, events, steps: all, omitted: earlier, summary, states = [] }: ExplainResult,
+  options: ExplainTextOptions,
+  paint: Paint,
 ): string {
   const { subject, checker, verbose, more, timeline, nodes, width } = options;
   if (violation === null) {
@@ -48,8 +50,7 @@ export function explainText(
     '',
     // The oldest causes are omitted. For a liveness violation, the events between the start and the end of
     // the wait are omitted.
-    ...(isAwaited && first !== undefined
-      ? [...told([first]), ...gap, ...told(rest)] : [...gap, ...told(steps)]),
+    ...(isAwaited && first !== undefined ? [...told([first]), ...gap, ...told(rest)] : [...gap, ...told(steps)]),
     '',
     ...violationLines(violation, width, paint),
     ...states.flatMap((state) => stateLines(state, width, paint)),
@@ -64,8 +65,10 @@ function headOf({ checker, awaitedSince }: Violation, steps: number, events: num
   if (awaitedSince === undefined) {
     return `How ${subject} violates ${checker} (${counted(steps, 'step')} of ${counted(events, 'event')}):`;
   }
-  return `In ${subject.replace(/,$/, '')}, ${checker} is violated because something did NOT happen, so there is no causal chain. `
-    + `The wait began at event ${grouped(awaitedSince)} and lasted until the run ended at event ${grouped(events)}. What happened in that time:`;
+  return (
+    `In ${subject.replace(/,$/, '')}, ${checker} is violated because something did NOT happen, so there is no causal chain. ` +
+    `The wait began at event ${grouped(awaitedSince)} and lasted until the run ended at event ${grouped(events)}. What happened in that time:`
+  );
 }
 
 function gapOf(omitted: number, isAwaited: boolean, isSummary: boolean): string {
@@ -75,7 +78,9 @@ function gapOf(omitted: number, isAwaited: boolean, isSummary: boolean): string 
 }
 
 function stepLines(
-  { number, virtualMs, subject, text, because }: StoryStep, width: number, paint: Paint,
+  { number, virtualMs, subject, text, because }: StoryStep,
+  width: number,
+  paint: Paint,
 ): readonly string[] {
   const isPlain = because.length === 0 || (because.length === 1 && because[0] === number - 1);
   const reason = isPlain ? '' : ` (caused by ${listOf('step', because)})`;

@@ -26,9 +26,12 @@ export function wordsFor(context: FaultContext): FaultWords {
 /** Why a disk makes its node crash. */
 export function tellDiskFailure(failure: DiskFailure): string {
   switch (failure) {
-    case 'no-room': return 'cannot write because its disk is full';
-    case 'sync-error': return 'gets an error from a disk sync';
-    default: return unreachable(failure);
+    case 'no-room':
+      return 'cannot write because its disk is full';
+    case 'sync-error':
+      return 'gets an error from a disk sync';
+    default:
+      return unreachable(failure);
   }
 }
 
@@ -40,18 +43,25 @@ export function tellCrash({ unsynced, kept, torn, lied = 0 }: CrashDamage): stri
     return `crashes (loses ${lied === 1 ? 'a record' : `${lied} records`} that its disk had reported as synced${later})`;
   }
   const last = torn ? '; a torn record remains on disk' : '';
-  if (kept === unsynced) return `crashes (keeps ${unsynced === 1 ? 'its unsynced record' : `all ${unsynced} unsynced records`})`;
-  if (kept === 0) return `crashes (loses ${unsynced === 1 ? 'its unsynced record' : `all ${unsynced} unsynced records`}${last})`;
+  if (kept === unsynced)
+    return `crashes (keeps ${unsynced === 1 ? 'its unsynced record' : `all ${unsynced} unsynced records`})`;
+  if (kept === 0)
+    return `crashes (loses ${unsynced === 1 ? 'its unsynced record' : `all ${unsynced} unsynced records`}${last})`;
   return `crashes (keeps ${kept} of ${unsynced} unsynced records${last})`;
 }
 
 /** Why a message did not arrive. */
 export function tellLoss(reason: LossReason): string {
   switch (reason) {
-    case 'lost': return 'the network lost it';
-    case 'cut': return 'the link is cut';
-    case 'down': return 'the node is down';
-    case 'dropped': return 'it was dropped';
-    default: return unreachable(reason);
+    case 'lost':
+      return 'the network lost it';
+    case 'cut':
+      return 'the link is cut';
+    case 'down':
+      return 'the node is down';
+    case 'dropped':
+      return 'it was dropped';
+    default:
+      return unreachable(reason);
   }
 }

@@ -39,13 +39,20 @@ export function scenarioText(result: ScenarioResult, options: ScenarioTextOption
     ...options.traces.flatMap((lines) => [...lines, '']),
     ...result.clusters.flatMap((cluster) => overwrittenLines(cluster, paint)),
     verdictLine(result, paint),
-    ...options.cases.flatMap((file) => [`Saved ${printable(file)}. To replay it:`, `  ${paint.command(options.replay(file))}`]),
+    ...options.cases.flatMap((file) => [
+      `Saved ${printable(file)}. To replay it:`,
+      `  ${paint.command(options.replay(file))}`,
+    ]),
     ...(options.verbose ? adviceLines(result, options, paint) : []),
   ].join('\n');
 }
 
 export function scenarioListText(list: readonly Listed[], command: string, paint: Paint): string {
-  const rows = list.flatMap(({ name, title, source }) => [paint.bold(printable(name)), `  ${printable(title)}`, `  ${paint.dim(printable(source))}`]);
+  const rows = list.flatMap(({ name, title, source }) => [
+    paint.bold(printable(name)),
+    `  ${printable(title)}`,
+    `  ${paint.dim(printable(source))}`,
+  ]);
   return [...rows, '', `To run one: ${paint.command(`${command} NAME`)}`].join('\n');
 }
 
@@ -56,7 +63,8 @@ function isBad(line: StoryLine): boolean {
 
 function storyLines(line: StoryLine, width: number, paint: Paint): readonly string[] {
   switch (line.type) {
-    case 'text': return ['', ...wrap(line.text, width)];
+    case 'text':
+      return ['', ...wrap(line.text, width)];
     case 'check': {
       const { passed, description, detail } = line.check;
       const mark = passed ? paint.good('✓') : paint.bad('✗');

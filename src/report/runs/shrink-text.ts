@@ -44,7 +44,8 @@ export function shrinkText(result: ShrinkResult, options: ShrinkTextOptions, pai
   }
   const size = `${counted(after.faults, 'fault')}, ${counted(after.operations, 'operation')} and ${counted(after.decisions, 'decision')}`;
   const head = `${subject} violates ${violation.checker} (${violation.class}) on ${counted(after.nodes, 'node')} with ${size}.`;
-  const ended = complete ? `nothing more can be removed (${counted(attempts, 'attempt')})`
+  const ended = complete
+    ? `nothing more can be removed (${counted(attempts, 'attempt')})`
     : `stopped after ${counted(attempts, 'attempt')}: more may be removable`;
   return [
     ...wrap(head, width).map((line) => paint.bold(line)),
@@ -57,21 +58,31 @@ export function shrinkText(result: ShrinkResult, options: ShrinkTextOptions, pai
     ...contents(small, system, width, paint),
     '',
     ...files,
-    ...(verbose && !complete ? adviceLines([[longer, 'Continue to shrink this case'], ...next], width, paint)
-      : verbose ? adviceLines(next, width, paint) : []),
+    ...(verbose && !complete
+      ? adviceLines([[longer, 'Continue to shrink this case'], ...next], width, paint)
+      : verbose
+        ? adviceLines(next, width, paint)
+        : []),
   ].join('\n');
 }
 
 function sizes(before: RunSize, after: RunSize): string {
-  const rows = (['nodes', 'faults', 'operations', 'decisions', 'events'] as const)
-    .map((name) => [name, grouped(before[name]), grouped(after[name])]);
+  const rows = (['nodes', 'faults', 'operations', 'decisions', 'events'] as const).map((name) => [
+    name,
+    grouped(before[name]),
+    grouped(after[name]),
+  ]);
   return table(['', 'before', 'after'], rows, [1, 2]);
 }
 
 /** Everything in which the case differs from an idle, fault-free run. */
 function contents({ plan, choices }: Case, system: System, width: number, paint: Paint): readonly string[] {
   const faults = plan.faults.map((fault) => {
-    const told = tellFault(fault, { subject: null, nodes: plan.nodes, command: (command) => system.narrate.command(command) });
+    const told = tellFault(fault, {
+      subject: null,
+      nodes: plan.nodes,
+      command: (command) => system.narrate.command(command),
+    });
     if ('when' in fault) return indented(`${tellWhen(fault.when)}: ${told}`, width);
     const [first = '', ...more] = wrap(told, width - 16);
     const when = `${(fault.at / 1000).toFixed(1).padStart(10)} ms`;
@@ -84,7 +95,11 @@ function contents({ plan, choices }: Case, system: System, width: number, paint:
   if (choices.fallback === 'seeded') return ['The random decisions of this case are still drawn from its seed.'];
   if (all.length === 0) return ['The violation needs no fault at all.'];
   const timers = choices.fallback === 'still' ? ' and no election timeouts except these' : '';
-  return [`The case is fault-free except for the following${timers}:`, ...told, ...(rest > 0 ? [`  and ${grouped(rest)} more`] : [])];
+  return [
+    `The case is fault-free except for the following${timers}:`,
+    ...told,
+    ...(rest > 0 ? [`  and ${grouped(rest)} more`] : []),
+  ];
 }
 
 /** Describes when a triggered fault happens, such as `before the 2nd "append" of node 1`. */

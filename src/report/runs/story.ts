@@ -33,7 +33,10 @@ export function storyOf({ slice, traced }: Explanation, narrator: Narrator, oper
 
 /** Writes the steps of a slice. `textOf` can shorten the sentence of a step. */
 export function written(
-  slice: readonly SliceStep[], causes: Causes, narrator: Narrator, operator: number | undefined,
+  slice: readonly SliceStep[],
+  causes: Causes,
+  narrator: Narrator,
+  operator: number | undefined,
   textOf = (_step: SliceStep, { text }: Line): string => text,
 ): readonly StoryStep[] {
   const steps: StoryStep[] = [];
@@ -52,7 +55,14 @@ export function written(
     }
     const { timeUs, subject } = line;
     const number = steps.length + 1;
-    steps.push({ number, event: each.event, virtualMs: timeUs / 1000, subject, text: textOf(step, line), because: reasons });
+    steps.push({
+      number,
+      event: each.event,
+      virtualMs: timeUs / 1000,
+      subject,
+      text: textOf(step, line),
+      because: reasons,
+    });
     numbers.push([number]);
   }
   return steps;

@@ -28,10 +28,14 @@ export function fallenText(testCase: Case, outcome: Outcome, options: SurvivalTe
   const { violations, unknown, events } = outcome;
   const violation = meant(violations, testCase.stopAt);
   const others = violations.length - 1;
-  const what = violation === undefined
-    ? [`There is no verdict on whether ${subject(testCase)} survives this plan.`, ...wrap(unknown ?? '', WIDTH)]
-    : [`${subject(testCase)} does not survive this plan.`, ...violationLines(violation, WIDTH, PLAIN),
-      ...(others > 0 ? [`  (and ${counted(others, 'more violation')} in the same run)`] : [])];
+  const what =
+    violation === undefined
+      ? [`There is no verdict on whether ${subject(testCase)} survives this plan.`, ...wrap(unknown ?? '', WIDTH)]
+      : [
+          `${subject(testCase)} does not survive this plan.`,
+          ...violationLines(violation, WIDTH, PLAIN),
+          ...(others > 0 ? [`  (and ${counted(others, 'more violation')} in the same run)`] : []),
+        ];
   const size = `The case has ${sizeText(testCase)}. Its run ended at event ${grouped(events)}.`;
   return [...what, '', ...wrap(size, WIDTH), ...whereLines(options), ...caseLines(testCase, options)].join('\n');
 }
@@ -40,8 +44,10 @@ export function fallenText(testCase: Case, outcome: Outcome, options: SurvivalTe
 export function survivedText(testCase: Case, outcome: Outcome, options: SurvivalTextOptions): string {
   const { events, virtualUs } = outcome;
   const run = `${grouped(events)} events in ${(virtualUs / 1_000_000).toFixed(3)} virtual seconds`;
-  return [`${subject(testCase)} survives this plan, but the test expects a violation. No checker reported one in ${run}.`,
-    ...caseLines(testCase, options)].join('\n');
+  return [
+    `${subject(testCase)} survives this plan, but the test expects a violation. No checker reported one in ${run}.`,
+    ...caseLines(testCase, options),
+  ].join('\n');
 }
 
 function subject({ plan: { system, mutant } }: Case): string {
@@ -51,21 +57,29 @@ function subject({ plan: { system, mutant } }: Case): string {
 function sizeText(testCase: Case): string {
   const { faults, operations, decisions, nodes, clients } = sizeOf(testCase);
   const luck = {
-    seeded: `everything else is drawn from seed ${printable(testCase.plan.seed)}`, calm: 'everything else is fault-free',
+    seeded: `everything else is drawn from seed ${printable(testCase.plan.seed)}`,
+    calm: 'everything else is fault-free',
     still: 'everything else is fault-free, without election timeouts',
   }[testCase.choices.fallback];
   const parts: readonly (readonly [count: number, noun: string])[] = [
-    [nodes, 'node'], [clients, 'client'], [faults, 'fault'], [operations, 'operation'], [decisions, 'decision'],
+    [nodes, 'node'],
+    [clients, 'client'],
+    [faults, 'fault'],
+    [operations, 'operation'],
+    [decisions, 'decision'],
   ];
   const there = parts.filter(([count]) => count > 0).map(([count, noun]) => counted(count, noun));
   return `${enumerated(there)}; ${luck}`;
 }
 
 function whereLines({ file, words }: SurvivalTextOptions): readonly string[] {
-  if (file === null) return ['To replay this run, save its case: toSurvive({ saveTo: \'failing-case.json\' })'];
+  if (file === null) return ["To replay this run, save its case: toSurvive({ saveTo: 'failing-case.json' })"];
   const named = [/^[\w./-]+$/.test(file) ? file : JSON.stringify(file), ...words].join(' ');
-  return [`The case is saved in ${printable(file)}. Timeline and explanation:`,
-    `  npx whitewater replay ${named} --trace`, `  npx whitewater explain ${named}`];
+  return [
+    `The case is saved in ${printable(file)}. Timeline and explanation:`,
+    `  npx whitewater replay ${named} --trace`,
+    `  npx whitewater explain ${named}`,
+  ];
 }
 
 function caseLines(testCase: Case, { showCase }: SurvivalTextOptions): readonly string[] {

@@ -60,11 +60,9 @@ export class Causes {
 type Of<T extends Happening['type']> = Happening & { readonly type: T };
 
 /** `operator` is the client number of the operator. */
-export function tellEvent(
-  traced: TracedEvent, causes: Causes, narrator: Narrator, operator?: number,
-): readonly Line[] {
+export function tellEvent(traced: TracedEvent, causes: Causes, narrator: Narrator, operator?: number): readonly Line[] {
   const nameOf = (client: number): string =>
-    (client === PROBE ? 'probe' : client === operator ? 'operator' : `client ${client}`);
+    client === PROBE ? 'probe' : client === operator ? 'operator' : `client ${client}`;
   const sentence = new Sentence();
   const losses: Line[] = [];
   const happenings: Told[] = [];
@@ -120,7 +118,9 @@ class Sentence {
       if (last?.subject === subject) last.texts.push(text);
       else groups.push({ subject, texts: [text] });
     }
-    return groups.map(({ subject, texts }, i) => (i === 0 ? enumerated(texts) : `${subject} ${enumerated(texts)}`)).join('; ');
+    return groups
+      .map(({ subject, texts }, i) => (i === 0 ? enumerated(texts) : `${subject} ${enumerated(texts)}`))
+      .join('; ');
   }
 
   get sentences(): readonly string[] {
@@ -162,23 +162,38 @@ function addFault(sentence: Sentence, { action, subject, nodes = [] }: Of<'fault
 }
 
 function tell(
-  sentence: Sentence, happening: Exclude<Told, Of<'sent' | 'did'>>, traced: TracedEvent, narrator: Narrator,
+  sentence: Sentence,
+  happening: Exclude<Told, Of<'sent' | 'did'>>,
+  traced: TracedEvent,
+  narrator: Narrator,
   nameOf: NameOf,
 ): void {
   switch (happening.type) {
     case 'phase':
       if (happening.name === 'heal') sentence.open('network', 'heals, all faults end and crashed nodes restart', true);
       break;
-    case 'fault': addFault(sentence, happening, narrator); break;
+    case 'fault':
+      addFault(sentence, happening, narrator);
+      break;
     case 'booted':
       addChanges(sentence, happening);
       if (happening.torn) sentence.add(`node ${happening.node}`, 'discards the torn record at the end of its journal');
       break;
-    case 'refused': sentence.add(`node ${happening.node}`, `refuses to run (${happening.reason})`); break;
-    case 'crashed': sentence.add(`node ${happening.node}`, tellCrash(happening.damage)); break;
-    case 'diskFailed': sentence.add(`node ${happening.node}`, tellDiskFailure(happening.failure)); break;
-    case 'paused': sentence.add(`node ${happening.node}`, 'pauses'); break;
-    case 'retired': sentence.add(`node ${happening.node}`, 'is shut down for good'); break;
+    case 'refused':
+      sentence.add(`node ${happening.node}`, `refuses to run (${happening.reason})`);
+      break;
+    case 'crashed':
+      sentence.add(`node ${happening.node}`, tellCrash(happening.damage));
+      break;
+    case 'diskFailed':
+      sentence.add(`node ${happening.node}`, tellDiskFailure(happening.failure));
+      break;
+    case 'paused':
+      sentence.add(`node ${happening.node}`, 'pauses');
+      break;
+    case 'retired':
+      sentence.add(`node ${happening.node}`, 'is shut down for good');
+      break;
     case 'stepped': {
       const { node, event } = happening;
       sentence.open(`node ${node}`, narrator.event(event), isNewsInItself(event, node, narrator));
@@ -186,16 +201,25 @@ function tell(
       break;
     }
     // The line about the original message mentions the copy.
-    case 'duplicated': break;
-    case 'durable': sentence.open(`node ${happening.node}`, 'finishes writing to disk', false); break;
-    case 'invoked':
-      sentence.add(nameOf(happening.client), `starts operation ${happening.operation} to ${narrator.command(happening.command)}`);
+    case 'duplicated':
       break;
-    case 'attempted': sentence.add(nameOf(happening.client), tellAttempt(happening, traced)); break;
+    case 'durable':
+      sentence.open(`node ${happening.node}`, 'finishes writing to disk', false);
+      break;
+    case 'invoked':
+      sentence.add(
+        nameOf(happening.client),
+        `starts operation ${happening.operation} to ${narrator.command(happening.command)}`,
+      );
+      break;
+    case 'attempted':
+      sentence.add(nameOf(happening.client), tellAttempt(happening, traced));
+      break;
     case 'returned':
       sentence.add(nameOf(happening.client), `finishes operation ${happening.operation} (${happening.answer.type})`);
       break;
-    default: unreachable(happening);
+    default:
+      unreachable(happening);
   }
 }
 
@@ -224,7 +248,11 @@ function isNewsInItself(event: NodeEvent, node: number, narrator: Narrator): boo
  * clause covers.
  */
 function tellSent(
-  sentence: Sentence, first: Of<'sent'>, happenings: readonly Told[], from: number, narrator: Narrator,
+  sentence: Sentence,
+  first: Of<'sent'>,
+  happenings: readonly Told[],
+  from: number,
+  narrator: Narrator,
 ): number {
   const words = narrator.message(first.message);
   const receivers: number[] = [];
@@ -252,7 +280,11 @@ function tellSent(
  * clause covers.
  */
 function tellDone(
-  sentence: Sentence, first: Of<'did'>, happenings: readonly Told[], from: number, narrator: Narrator,
+  sentence: Sentence,
+  first: Of<'did'>,
+  happenings: readonly Told[],
+  from: number,
+  narrator: Narrator,
 ): number {
   const told = narrator.effect(first.effect);
   let last = from;
@@ -272,21 +304,31 @@ function tellDone(
 }
 
 function tellAttempt({ client, operation, request, node }: Of<'attempted'>, { happenings }: TracedEvent): string {
-  const isFirst = happenings.some((other) =>
-    other.type === 'invoked' && other.client === client && other.operation === operation);
-  return isFirst ? `sends request ${request} to node ${node}`
+  const isFirst = happenings.some(
+    (other) => other.type === 'invoked' && other.client === client && other.operation === operation,
+  );
+  return isFirst
+    ? `sends request ${request} to node ${node}`
     : `tries operation ${operation} again with request ${request} to node ${node}`;
 }
 
 function lossLine(
-  { timeUs, event }: TracedEvent, { from, node, message, reason }: Of<'undelivered'>, narrator: Narrator,
+  { timeUs, event }: TracedEvent,
+  { from, node, message, reason }: Of<'undelivered'>,
+  narrator: Narrator,
 ): Line {
   const isWorthIt = narrator.effect({ type: 'send', to: node, message }) !== null;
   const subject = `node ${node}`;
   const text = printable(`does not receive ${narrator.message(message)} from node ${from} because ${tellLoss(reason)}`);
   return {
-    timeUs, event: reason === 'lost' || reason === 'dropped' ? event : null, subject, text,
-    sentences: [`${subject} ${text}`], clauses: [text], cause: null, weight: isWorthIt ? 'news' : 'folded',
+    timeUs,
+    event: reason === 'lost' || reason === 'dropped' ? event : null,
+    subject,
+    text,
+    sentences: [`${subject} ${text}`],
+    clauses: [text],
+    cause: null,
+    weight: isWorthIt ? 'news' : 'folded',
   };
 }
 
@@ -297,7 +339,9 @@ function tellCause({ cause, happenings }: TracedEvent, causes: Causes, nameOf: N
   if (type === 'stepped') return tellStepCause(first.event, cause, causes, nameOf);
   if (type === 'durable' || type === 'diskFailed') return `written at #${causes.behind(cause)}`;
   if (type === 'booted' || type === 'refused') {
-    return causes.happenings(cause).some(({ type: before }) => before === 'crashed') ? `down since #${cause}` : 'restarted';
+    return causes.happenings(cause).some(({ type: before }) => before === 'crashed')
+      ? `down since #${cause}`
+      : 'restarted';
   }
   if (type === 'fault') return `triggered at #${cause}`;
   return type === 'attempted' || type === 'returned' ? `answered at #${cause}` : null;
@@ -306,15 +350,19 @@ function tellCause({ cause, happenings }: TracedEvent, causes: Causes, nameOf: N
 function tellStepCause(event: NodeEvent, cause: number, causes: Causes, nameOf: NameOf): string | null {
   const origin = causes.happenings(cause);
   switch (event.type) {
-    case 'message': return `sent at #${cause}`;
-    case 'resumed': return `on disk since #${cause}`;
+    case 'message':
+      return `sent at #${cause}`;
+    case 'resumed':
+      return `on disk since #${cause}`;
     // The queue keeps an entry of a timer that was set again, so the recorded cause may be too old. It is
     // reliable only if a fault fired the timer.
-    case 'timer': return origin.some(({ type }) => type === 'fault') ? 'caused by a fault' : null;
+    case 'timer':
+      return origin.some(({ type }) => type === 'fault') ? 'caused by a fault' : null;
     case 'request': {
       const asked = origin.find((happening) => happening.type === 'attempted');
       return asked === undefined ? null : `sent at #${cause} by ${nameOf(asked.client)}`;
     }
-    default: return unreachable(event);
+    default:
+      return unreachable(event);
   }
 }

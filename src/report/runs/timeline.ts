@@ -29,7 +29,10 @@ const INDENT = TIME_WIDTH + EVENT_WIDTH + SUBJECT_WIDTH + 6;
 
 /** Returns the lines of the timeline, including the violations at its end. */
 export function timeline(
-  trace: Trace, narrator: Narrator, violations: readonly Violation[], options: TimelineOptions = {},
+  trace: Trace,
+  narrator: Narrator,
+  violations: readonly Violation[],
+  options: TimelineOptions = {},
 ): readonly string[] {
   const paint = options.paint ?? ((_look, text) => text);
   const width = Math.max(40, (options.width ?? 110) - INDENT);

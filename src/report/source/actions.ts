@@ -31,7 +31,11 @@ export function faultSentence(fault: FaultAction, context: FaultContext, types?:
 /** The statement that does it. */
 export function actionCode(action: FaultAction, kept: Kept, style: ActionStyle, types?: FaultTypes): string {
   const [callee, ...values] = callFor(action, kept, style, types) ?? ['cluster.fault', action];
-  return `${style.indent}${call(callee, values.filter((value) => !isEmpty(value)), style.indent)};`;
+  return `${style.indent}${call(
+    callee,
+    values.filter((value) => !isEmpty(value)),
+    style.indent,
+  )};`;
 }
 
 type Call = readonly [callee: string, ...values: unknown[]];

@@ -3,7 +3,10 @@
  * final checks.
  */
 import {
-  type ClusterOptions, DEFAULT_STEP_MS, type LogContent, type TriggeredFault,
+  type ClusterOptions,
+  DEFAULT_STEP_MS,
+  type LogContent,
+  type TriggeredFault,
 } from '../../debug/scenario/cluster-plan.ts';
 import type { Violation } from '../../facts/checker.ts';
 import { tellDecision } from '../../kernel/decisions/decisions.ts';
@@ -14,7 +17,20 @@ import type { NodeId } from '../../protocol.ts';
 import type { System } from '../../system-interface/system.ts';
 import type { FaultContext } from '../runs/fault-words.ts';
 import { actionCode, faultSentence } from './actions.ts';
-import { call, capitalised, Code, comment, inMs, literal, numeral, quoted, quotedLines, Remarked, shortened, tame } from './code.ts';
+import {
+  call,
+  capitalised,
+  Code,
+  comment,
+  inMs,
+  literal,
+  numeral,
+  quoted,
+  quotedLines,
+  Remarked,
+  shortened,
+  tame,
+} from './code.ts';
 import { commandCode, type Imports } from './command-code.ts';
 import { type Seen, tellStretches } from './news.ts';
 
@@ -55,17 +71,26 @@ function optionsCode({ options, imports, system, plan }: Parts): object {
   return {
     ...options,
     ...(log === undefined ? {} : { log: contentCode(log, imports) }),
-    ...(logs === undefined ? {} : {
-      logs: Object.fromEntries(Object.entries(logs).map(([node, content]) =>
-        [node, contentCode(content, imports)])),
-    }),
-    ...(decisions === undefined ? {} : {
-      decisions: Object.fromEntries(Object.entries(decisions).map(([id, value]) =>
-        [id, new Remarked(`${capitalised(tellDecision(id, value))}.`, value)])),
-    }),
-    ...(triggers === undefined ? {} : {
-      triggers: triggers.map((fault) => new Remarked(tellTrigger(fault, plan, system), fault)),
-    }),
+    ...(logs === undefined
+      ? {}
+      : {
+          logs: Object.fromEntries(
+            Object.entries(logs).map(([node, content]) => [node, contentCode(content, imports)]),
+          ),
+        }),
+    ...(decisions === undefined
+      ? {}
+      : {
+          decisions: Object.fromEntries(
+            Object.entries(decisions).map(([id, value]) => [
+              id,
+              new Remarked(`${capitalised(tellDecision(id, value))}.`, value),
+            ]),
+          ),
+        }),
+    ...(triggers === undefined
+      ? {}
+      : { triggers: triggers.map((fault) => new Remarked(tellTrigger(fault, plan, system), fault)) }),
   };
 }
 
@@ -77,7 +102,11 @@ function contentCode(log: LogContent, imports: Imports): readonly unknown[] {
 }
 
 function tellTrigger(fault: TriggeredFault, { nodes }: Plan, system: System): string {
-  const { when: { point, node, nth: count, side }, afterUs = 0, ...action } = fault;
+  const {
+    when: { point, node, nth: count, side },
+    afterUs = 0,
+    ...action
+  } = fault;
   const who = node === undefined ? 'any node' : `node ${node}`;
   const how = side === 'before' ? 'Just before' : side === 'after' ? 'Just after' : 'After';
   const durable = side === 'durable' ? ', once that write is on disk' : '';
@@ -98,8 +127,9 @@ interface ClientName {
 }
 
 function clientsOf({ faults }: Plan): readonly ClientName[] {
-  const numbers = new Set(faults.flatMap((fault) =>
-    (fault.type === 'request' && fault.client !== undefined ? [fault.client] : [])));
+  const numbers = new Set(
+    faults.flatMap((fault) => (fault.type === 'request' && fault.client !== undefined ? [fault.client] : [])),
+  );
   const ordered = [...numbers].sort((a, b) => a - b);
   return ordered.map((client, i) => ({
     client,
@@ -115,7 +145,8 @@ function stepLines(parts: Parts, clients: readonly ClientName[]): readonly strin
   const told = tellStretches(broken.trace, system, broken.outcome.violations, target);
   const timed = plan.faults.filter((fault) => 'at' in fault);
   const style = {
-    indent: INDENT, imports,
+    indent: INDENT,
+    imports,
     clientName: (client: number): string => clients.find((known) => known.client === client)?.name ?? 'cluster',
   };
   const lines: string[] = [];
@@ -146,7 +177,10 @@ function stepLines(parts: Parts, clients: readonly ClientName[]): readonly strin
  * starts after news, because the comments about them separate the statements.
  */
 function openings(
-  timed: readonly TimedFault[], told: readonly (readonly string[])[], { nodes }: Plan, system: System,
+  timed: readonly TimedFault[],
+  told: readonly (readonly string[])[],
+  { nodes }: Plan,
+  system: System,
 ): readonly (string | null)[] {
   const opened: (string | null)[] = timed.map(() => null);
   let first: number | null = null;

@@ -11,9 +11,10 @@ const LONGEST = 300;
 
 /** Returns a string literal in single quotes. */
 export function quoted(text: string): string {
-  const body = JSON.stringify(text).slice(1, -1)
+  const body = JSON.stringify(text)
+    .slice(1, -1)
     .replaceAll(/\\./g, (pair) => (pair === '\\"' ? '"' : pair))
-    .replaceAll('\'', '\\\'')
+    .replaceAll("'", "\\'")
     .replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, escaped);
   return `'${body}'`;
 }
@@ -77,8 +78,9 @@ export function literal(value: unknown, indent: string, before = 0): string {
     return `[\n${lines.join('')}${indent}]`;
   }
   if (typeof value === 'object' && value !== null && !(value instanceof Code)) {
-    const lines = membersOf(value).map(([key, member]) => remarked(member, inner, (bare) =>
-      `${keyOf(key)}: ${literal(bare, inner, keyOf(key).length + 3)}`));
+    const lines = membersOf(value).map(([key, member]) =>
+      remarked(member, inner, (bare) => `${keyOf(key)}: ${literal(bare, inner, keyOf(key).length + 3)}`),
+    );
     return `{\n${lines.join('')}${indent}}`;
   }
   return flat ?? 'undefined';
@@ -106,7 +108,10 @@ export function header(paragraphs: readonly string[]): readonly string[] {
 
 /** Makes a text safe for a comment: without line breaks, control characters and the end of a comment. */
 export function tame(text: string): string {
-  return text.replaceAll(/[\s\p{Cc}\p{Cf}]+/gu, ' ').replaceAll('*/', '* /').trim();
+  return text
+    .replaceAll(/[\s\p{Cc}\p{Cf}]+/gu, ' ')
+    .replaceAll('*/', '* /')
+    .trim();
 }
 
 /** Cuts off a text that is longer than `LONGEST`. */
@@ -137,7 +142,9 @@ export function flatLiteral(value: unknown): string | null {
 
 function remarked(value: unknown, indent: string, write: (bare: unknown) => string): string {
   if (!(value instanceof Remarked)) return `${indent}${write(value)},\n`;
-  const remark = comment(value.remark, indent).map((line) => `${line}\n`).join('');
+  const remark = comment(value.remark, indent)
+    .map((line) => `${line}\n`)
+    .join('');
   return `${remark}${indent}${write(value.value)},\n`;
 }
 
@@ -148,11 +155,14 @@ function membersOf(value: object): readonly (readonly [key: string, member: unkn
 
 function keyOf(key: string): string {
   // `{ __proto__: value }` would set the prototype instead of a member.
-  if (key === '__proto__') return '[\'__proto__\']';
+  if (key === '__proto__') return "['__proto__']";
   return /^(?:[A-Za-z_]\w*|0|[1-9]\d{0,8})$/.test(key) ? key : quoted(key);
 }
 
 /** Returns the escape sequence of each code unit. */
 function escaped(character: string): string {
-  return character.split('').map((unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`).join('');
+  return character
+    .split('')
+    .map((unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
+    .join('');
 }

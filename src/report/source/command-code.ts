@@ -3,8 +3,21 @@
  */
 import { unreachable } from '../../base/assert.ts';
 import {
-  addLearner, addVoter, append, changeVoters, compareAndSet, get, inSession, openSession, promoteLearner, put,
-  read, remove, removeNode, takeSnapshot, transferLeadership,
+  addLearner,
+  addVoter,
+  append,
+  changeVoters,
+  compareAndSet,
+  get,
+  inSession,
+  openSession,
+  promoteLearner,
+  put,
+  read,
+  remove,
+  removeNode,
+  takeSnapshot,
+  transferLeadership,
 } from '../../debug/scenario/commands.ts';
 import type { Command, Request } from '../../consensus/log/command.ts';
 import { Code, flatLiteral } from './code.ts';
@@ -34,13 +47,18 @@ export function commandCode(command: Command | Request, imports: Imports): Code 
 
 function calledFor(command: Request, imports: Imports): Called {
   switch (command.type) {
-    case 'put': return called('put', put, command.key, command.value);
-    case 'get': return called('get', get, command.key);
-    case 'append': return called('append', append, command.key, command.value);
-    case 'delete': return called('remove', remove, command.key);
+    case 'put':
+      return called('put', put, command.key, command.value);
+    case 'get':
+      return called('get', get, command.key);
+    case 'append':
+      return called('append', append, command.key, command.value);
+    case 'delete':
+      return called('remove', remove, command.key);
     case 'compareAndSet':
       return called('compareAndSet', compareAndSet, command.key, command.expected, command.value);
-    case 'openSession': return called('openSession', openSession);
+    case 'openSession':
+      return called('openSession', openSession);
     case 'inSession': {
       const { session, sequence, operation, unanswered } = command;
       const inner = commandCode(operation, imports) ?? operation;
@@ -51,19 +69,29 @@ function calledFor(command: Request, imports: Imports): Called {
       const { key, way, atLeast } = command;
       return atLeast === 0 ? called('read', read, key, way) : called('read', read, key, way, atLeast);
     }
-    case 'addLearner': return called('addLearner', addLearner, command.node);
-    case 'promoteLearner': return called('promoteLearner', promoteLearner, command.node);
-    case 'addVoter': return called('addVoter', addVoter, command.node);
-    case 'removeNode': return called('removeNode', removeNode, command.node);
-    case 'changeVoters': return called('changeVoters', changeVoters, command.voters);
-    case 'transferLeadership': return called('transferLeadership', transferLeadership, command.to);
-    case 'takeSnapshot': return called('takeSnapshot', takeSnapshot);
-    default: return unreachable(command);
+    case 'addLearner':
+      return called('addLearner', addLearner, command.node);
+    case 'promoteLearner':
+      return called('promoteLearner', promoteLearner, command.node);
+    case 'addVoter':
+      return called('addVoter', addVoter, command.node);
+    case 'removeNode':
+      return called('removeNode', removeNode, command.node);
+    case 'changeVoters':
+      return called('changeVoters', changeVoters, command.voters);
+    case 'transferLeadership':
+      return called('transferLeadership', transferLeadership, command.to);
+    case 'takeSnapshot':
+      return called('takeSnapshot', takeSnapshot);
+    default:
+      return unreachable(command);
   }
 }
 
 function called<Values extends readonly unknown[]>(
-  name: string, make: (...values: Values) => Request, ...values: Values
+  name: string,
+  make: (...values: Values) => Request,
+  ...values: Values
 ): Called {
   return { name, values, made: make(...values) };
 }

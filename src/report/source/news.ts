@@ -47,7 +47,8 @@ export function seeRun(testCase: Case, system: System): Seen {
   const last: Observer = { settled: () => (recovered = true) };
   const outcome = run(testCase, system, [trace.watch, observed.watch, () => last]);
   const twice = observed.elections.find(({ term, node }) =>
-    observed.elections.some((other) => other.term === term && other.node !== node));
+    observed.elections.some((other) => other.term === term && other.node !== node),
+  );
   return { outcome, trace, recovered, twoLeadersOf: twice?.term ?? null };
 }
 
@@ -100,25 +101,30 @@ function isTimedCrash(happening: Happening): boolean {
 
 /** Returns for each part of the run the sentences about its news and about its violations. */
 export function tellStretches(
-  trace: Trace, system: System, violations: readonly Violation[], target: Violation,
+  trace: Trace,
+  system: System,
+  violations: readonly Violation[],
+  target: Violation,
 ): readonly (readonly string[])[] {
   const causes = new Causes(trace.events);
   return stretches(trace).map((events, i, all) => {
-    const news = events.flatMap((traced) => newsOf(traced, causes, system))
+    const news = events
+      .flatMap((traced) => newsOf(traced, causes, system))
       .filter(({ text }) => !isTold(text, i))
       // The event of the violation is always mentioned.
       .map((each) => (each.event === target.event ? { ...each, rank: -1 } : each));
     const upTo = all[i + 1]?.[0]?.event ?? Infinity;
     const from = events[0]?.event ?? Infinity;
-    const seen = violations.filter(({ event, checker }) =>
-      event >= from && event < upTo && checker === target.checker);
+    const seen = violations.filter(({ event, checker }) => event >= from && event < upTo && checker === target.checker);
     return [...chosen(news, MOST).map(({ text }) => `${text}.`), ...seen.map(tellViolation)];
   });
 }
 
 /** Whether the script shows this already: in the statement of a crash, or in the options of the cluster. */
 function isTold(text: string, stretch: number): boolean {
-  return stretch === 0 ? /^Node \d+ starts as/.test(text) : /^Node \d+ crashes \(all its writes were on disk\)$/.test(text);
+  return stretch === 0
+    ? /^Node \d+ starts as/.test(text)
+    : /^Node \d+ crashes \(all its writes were on disk\)$/.test(text);
 }
 
 function tellViolation({ checker, message }: Violation): string {
@@ -128,7 +134,8 @@ function tellViolation({ checker, message }: Violation): string {
 /** Describes in a few sentences what led to the violation, with the last few events of each important kind. */
 export function tellBriefly(trace: Trace, system: System, target: Violation): readonly string[] {
   const causes = new Causes(trace.events);
-  const all = trace.events.filter(({ event }) => event <= target.event)
+  const all = trace.events
+    .filter(({ event }) => event <= target.event)
     .flatMap((traced) => newsOf(traced, causes, system));
   const best = AT_HEAD.flatMap(({ kind, most }) => all.filter(({ text }) => kind.test(text)).slice(-most));
   const atLast = all.filter(({ event }) => event === target.event);
@@ -170,14 +177,23 @@ function isParticipant(subject: string): boolean {
 /** Removes clauses about messages, and clauses that follow from another clause. */
 function worthTelling(done: readonly string[]): readonly string[] {
   const clauses = done.filter((clause) => !SMALL_TALK.test(clause));
-  return clauses.filter((clause) => !FOLLOWS.some(({ what, from }) =>
-    what.test(clause) && clauses.some((other) => from.test(other))));
+  return clauses.filter(
+    (clause) => !FOLLOWS.some(({ what, from }) => what.test(clause) && clauses.some((other) => from.test(other))),
+  );
 }
 
-const SMALL_TALK = new RegExp(`^(?:${[
-  'sends', 'does not receive', 'now has', 'starts operation', 'tries operation', 'network ', 'fault: ',
-  'client \\d+ (?:starts|sends|tries)',
-].join('|')})`);
+const SMALL_TALK = new RegExp(
+  `^(?:${[
+    'sends',
+    'does not receive',
+    'now has',
+    'starts operation',
+    'tries operation',
+    'network ',
+    'fault: ',
+    'client \\d+ (?:starts|sends|tries)',
+  ].join('|')})`,
+);
 
 const FOLLOWS: readonly { readonly what: RegExp; readonly from: RegExp }[] = [
   { what: /^applies /, from: /^commits up to / },

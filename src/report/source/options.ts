@@ -5,7 +5,12 @@
  */
 import { isEqual } from '../../base/equal.ts';
 import {
-  type ClusterOptions, exactly, firstConfiguration, type LogContent, planOf, type WorldOptions,
+  type ClusterOptions,
+  exactly,
+  firstConfiguration,
+  type LogContent,
+  planOf,
+  type WorldOptions,
 } from '../../debug/scenario/cluster-plan.ts';
 import type { Decisions } from '../../debug/scenario/script.ts';
 import { type Latency, NEVER_US, type Plan } from '../../kernel/plan.ts';
@@ -14,8 +19,7 @@ import { defaultSettings, type RaftSettings } from '../../consensus/log/settings
 import { parseJournal, parseSettings } from '../../consensus/plans/parse.ts';
 
 export type WrittenOptions =
-  | { readonly ok: true; readonly options: ClusterOptions }
-  | { readonly ok: false; readonly reason: string };
+  { readonly ok: true; readonly options: ClusterOptions } | { readonly ok: false; readonly reason: string };
 
 /** Returns the options for the cluster of a plan. The settings and journals of the plan must be valid. */
 export function optionsOf(plan: Plan, decisions: Decisions, isStill: boolean): WrittenOptions {
@@ -61,7 +65,8 @@ function stepOf({ network, faults }: Plan): number | null {
   return null;
 }
 
-const LOGS = 'its nodes start with journals that a script cannot describe (it can set a term, and a log that starts at index 1)';
+const LOGS =
+  'its nodes start with journals that a script cannot describe (it can set a term, and a log that starts at index 1)';
 const MEMBERS: readonly (keyof RaftSettings)[] = ['voters', 'learners'];
 
 function membersOf({ nodes }: Plan, { voters, learners }: RaftSettings): Partial<ClusterOptions> {
@@ -133,7 +138,7 @@ function initialOf({ nodes, initial = {} }: Plan): Partial<ClusterOptions> | nul
     }
     if (log.length > 0) logs.set(node, log);
     const last = log.at(-1);
-    if (term !== (typeof last === 'object' ? last.term : last ?? 0)) terms.set(node, term);
+    if (term !== (typeof last === 'object' ? last.term : (last ?? 0))) terms.set(node, term);
   }
   const [log] = logs.values();
   const isShared = logs.size === nodes.length && [...logs.values()].every((other) => isEqual(other, log));
@@ -158,12 +163,19 @@ function whatIsLost(plan: Plan, settings: RaftSettings, options: ClusterOptions)
   const members = { voters: voters ?? others, oldVoters: null, learners };
   const isHeld = (part: 'network' | 'disk' | 'clocks'): boolean => isEqual(plan[part], written[part]);
   const initial = plan.nodes.map((node) => plan.initial?.[node] ?? []);
-  if (!isEqual(initial, plan.nodes.map((node) => written.initial?.[node] ?? []))) return LOGS;
+  if (
+    !isEqual(
+      initial,
+      plan.nodes.map((node) => written.initial?.[node] ?? []),
+    )
+  )
+    return LOGS;
   const changed = differing(settings, parsedSettings(written), MEMBERS);
   if (!isEmpty(changed) || !isEqual(members, firstConfiguration(options))) {
     return 'it has settings that a script cannot set';
   }
-  if (!isHeld('network') || !isHeld('disk') || !isHeld('clocks')) return 'its network, disks or clocks have settings that a script cannot set';
+  if (!isHeld('network') || !isHeld('disk') || !isHeld('clocks'))
+    return 'its network, disks or clocks have settings that a script cannot set';
   return null;
 }
 

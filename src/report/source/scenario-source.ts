@@ -23,13 +23,13 @@ export interface ScenarioSourceOptions {
 
 export type ScenarioSource =
   | {
-    readonly ok: true;
-    readonly text: string;
-    /**
-     * The case that the script runs, which ends where the original run ended. Both runs have the same digest.
-     */
-    readonly played: Case;
-  }
+      readonly ok: true;
+      readonly text: string;
+      /**
+       * The case that the script runs, which ends where the original run ended. Both runs have the same digest.
+       */
+      readonly played: Case;
+    }
   /** Explains to the user why the case cannot be written as a script. */
   | { readonly ok: false; readonly reason: string };
 
@@ -38,7 +38,10 @@ const MOST_DECISIONS = 1000;
 
 /** Writes a case as a script that shows `target`. The case must have been parsed. */
 export function scenarioSource(
-  testCase: Case, system: System, target: Violation, { name }: ScenarioSourceOptions,
+  testCase: Case,
+  system: System,
+  target: Violation,
+  { name }: ScenarioSourceOptions,
 ): ScenarioSource {
   const reason = whyNot(testCase);
   if (reason !== null) return { ok: false, reason };
@@ -57,7 +60,10 @@ export function scenarioSource(
     return { ok: false, reason: `${what} (${other.checker}: ${other.message})` };
   }
   if (correct !== null && correct.outcome.unknown !== null) {
-    return { ok: false, reason: `its run has no verdict without ${played.plan.mutant ?? 'the mutant'}: ${correct.outcome.unknown}` };
+    return {
+      ok: false,
+      reason: `its run has no verdict without ${played.plan.mutant ?? 'the mutant'}: ${correct.outcome.unknown}`,
+    };
   }
   return write(played, system, target, { name: kebab(name), broken, correct });
 }
@@ -123,7 +129,10 @@ function playedPart(testCase: Case, { timeUs }: Violation): Case {
   const { chaosUs: endUs } = phases;
   const struck = (atUs: number): boolean => (phases.calmUs > 0 ? atUs < endUs : atUs <= endUs);
   const triggered = plan.faults.filter((fault) => 'when' in fault);
-  const timed = plan.faults.filter((fault) => 'at' in fault).filter(({ at }) => struck(at)).sort((a, b) => a.at - b.at)
+  const timed = plan.faults
+    .filter((fault) => 'at' in fault)
+    .filter(({ at }) => struck(at))
+    .sort((a, b) => a.at - b.at)
     .map(({ at, ...action }): Fault => ({ at, ...action }));
   const { expect: _expect, ...rest } = testCase;
   return { ...rest, plan: { ...plan, faults: [...triggered, ...timed], phases }, stopAt: 'end' };
@@ -148,23 +157,28 @@ interface CrashDecisions {
 function crashDecisions(overrides: Decisions, broken: Seen, correct: Seen | null): CrashDecisions {
   const rest = new Map<string, Json>(Object.entries(overrides));
   const others = correct === null ? null : crashesOf(correct.trace);
-  const kept = crashesOf(broken.trace).slice(1).map((crash, i) => {
-    const other = others === null ? crash : others[i + 1] ?? null;
-    if (crash === null || other?.node !== crash.node || other.ordinal !== crash.ordinal) return {};
-    const id = `disk/${crash.node}/crash/${crash.ordinal}`;
-    const survivors = rest.get(`${id}/survivors`);
-    const torn = rest.get(`${id}/torn`);
-    const found = {
-      ...(typeof survivors === 'number' ? { survivors } : {}),
-      ...(typeof torn === 'boolean' ? { torn } : {}),
-    };
-    for (const what of Object.keys(found)) rest.delete(`${id}/${what}`);
-    return found;
-  });
+  const kept = crashesOf(broken.trace)
+    .slice(1)
+    .map((crash, i) => {
+      const other = others === null ? crash : (others[i + 1] ?? null);
+      if (crash === null || other?.node !== crash.node || other.ordinal !== crash.ordinal) return {};
+      const id = `disk/${crash.node}/crash/${crash.ordinal}`;
+      const survivors = rest.get(`${id}/survivors`);
+      const torn = rest.get(`${id}/torn`);
+      const found = {
+        ...(typeof survivors === 'number' ? { survivors } : {}),
+        ...(typeof torn === 'boolean' ? { torn } : {}),
+      };
+      for (const what of Object.keys(found)) rest.delete(`${id}/${what}`);
+      return found;
+    });
   return { kept, decisions: Object.fromEntries(rest) };
 }
 
 function kebab(name: string): string {
-  const words = name.toLowerCase().split(/[^a-z0-9]+/).filter((word) => word !== '');
+  const words = name
+    .toLowerCase()
+    .split(/[^a-z0-9]+/)
+    .filter((word) => word !== '');
   return words.length === 0 ? 'from-a-case' : words.join('-');
 }

@@ -40,8 +40,7 @@ export interface Box {
 /**
  * `from` and `to` are the positions of the ends in the picture. `values` contains all values of the chart.
  */
-export function placeAxis(axis: Axis, values: readonly number[], from: number, to: number,
-  ticks: number): Placed {
+export function placeAxis(axis: Axis, values: readonly number[], from: number, to: number, ticks: number): Placed {
   const [low, high] = axis.domain ?? extent(axis.scale, values);
   const makes = axis.scale === 'log' ? scaleLog() : scaleLinear();
   const scale = makes.domain([low, high]).range([from, to]).clamp(true);
@@ -59,9 +58,14 @@ export function placeAxis(axis: Axis, values: readonly number[], from: number, t
 export function bottomAxis(placed: Placed, { left, right, bottom }: Box): readonly string[] {
   const { ticks, place, words, axis } = placed;
   return [
-    ...ticks.map((value) => element('g', {},
-      element('line', { x1: place(value), y1: bottom, x2: place(value), y2: bottom + 5, stroke: AXIS }),
-      textAt(place(value), bottom + 20, words(value), { 'text-anchor': 'middle' }))),
+    ...ticks.map((value) =>
+      element(
+        'g',
+        {},
+        element('line', { x1: place(value), y1: bottom, x2: place(value), y2: bottom + 5, stroke: AXIS }),
+        textAt(place(value), bottom + 20, words(value), { 'text-anchor': 'middle' }),
+      ),
+    ),
     element('line', { x1: left, y1: bottom, x2: right, y2: bottom, stroke: AXIS }),
     textAt((left + right) / 2, bottom + 44, labelOf(axis), { 'text-anchor': 'middle' }),
   ];
@@ -73,9 +77,14 @@ export function leftAxis(placed: Placed, { left, right, top, bottom }: Box): rea
   const labelX = left - 58;
   const middle = (top + bottom) / 2;
   return [
-    ...ticks.map((value) => element('g', {},
-      element('line', { x1: left, y1: place(value), x2: right, y2: place(value), stroke: GRID }),
-      textAt(left - 10, place(value) + 4, words(value), { 'text-anchor': 'end' }))),
+    ...ticks.map((value) =>
+      element(
+        'g',
+        {},
+        element('line', { x1: left, y1: place(value), x2: right, y2: place(value), stroke: GRID }),
+        textAt(left - 10, place(value) + 4, words(value), { 'text-anchor': 'end' }),
+      ),
+    ),
     textAt(labelX, middle, labelOf(axis), { 'text-anchor': 'middle', 'transform': `rotate(-90 ${labelX} ${middle})` }),
   ];
 }

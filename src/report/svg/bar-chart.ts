@@ -40,24 +40,37 @@ export function barChart(chart: BarChart): string {
   const ends = bars.map((bar) => endWords(bar, format));
   const left = TEXT_LEFT + (isAbove ? 0 : Math.max(40, ...names.map((name) => widthOf(name))) + 10);
   const right = width - 20 - Math.max(40, ...ends.map((words) => widthOf(words, 12)));
-  const most = Math.max(0, ...bars.flatMap(({ value, range }) => [value, ...range ?? []]));
-  const scaled = scaleLinear().domain([0, most === 0 ? 1 : most]).range([left, Math.max(left + 60, right)]);
+  const most = Math.max(0, ...bars.flatMap(({ value, range }) => [value, ...(range ?? [])]));
+  const scaled = scaleLinear()
+    .domain([0, most === 0 ? 1 : most])
+    .range([left, Math.max(left + 60, right)]);
   const place = (value: number): number => rounded(scaled(value));
   return picture(chart, { width, height: top + row * bars.length + 20 }, [
     ...bars.map((bar, i) => {
       const middle = top + row * (i + 1) - ROW / 2;
       const name = names[i] ?? '';
-      return element('g', {},
+      return element(
+        'g',
+        {},
         tooltip(`${bar.name}: ${ends[i] ?? ''}`),
-        isAbove ? textAt(left, middle - NAME_HEIGHT + 5, name) : textAt(left - 10, middle + 4, name, { 'text-anchor': 'end' }),
+        isAbove
+          ? textAt(left, middle - NAME_HEIGHT + 5, name)
+          : textAt(left - 10, middle + 4, name, { 'text-anchor': 'end' }),
         element('rect', {
-          'x': left, 'y': middle - THICK / 2, 'width': Math.max(0, place(bar.value) - left), 'height': THICK,
-          'rx': 1.5, 'fill': seriesColour(bar.group ?? 0), 'fill-opacity': bar.isFaint === true ? 0.45 : undefined,
+          'x': left,
+          'y': middle - THICK / 2,
+          'width': Math.max(0, place(bar.value) - left),
+          'height': THICK,
+          'rx': 1.5,
+          'fill': seriesColour(bar.group ?? 0),
+          'fill-opacity': bar.isFaint === true ? 0.45 : undefined,
         }),
         whisker(bar, middle, place),
         textAt(Math.max(place(bar.value), place(bar.range?.[1] ?? 0)) + 7, middle + 4, ends[i] ?? '', {
-          'font-size': 12, 'fill': bar.value === 0 ? SOFT_INK : INK,
-        }));
+          'font-size': 12,
+          'fill': bar.value === 0 ? SOFT_INK : INK,
+        }),
+      );
     }),
     // The axis line is omitted if names are above the bars, because it would cross them.
     isAbove ? '' : element('line', { x1: left, y1: top, x2: left, y2: top + row * bars.length, stroke: AXIS }),

@@ -48,12 +48,16 @@ export function seriesDash(n: number): string {
 
 /** CSS declarations for a page with a dark background, so that its charts have fitting colours. */
 export function darkChartColours(): string {
-  return [INK, SOFT_INK, PAPER, AXIS, GRID, MARK, ...SERIES].map(({ variable, dark }) => `--${variable}: ${dark};`).join(' ');
+  return [INK, SOFT_INK, PAPER, AXIS, GRID, MARK, ...SERIES]
+    .map(({ variable, dark }) => `--${variable}: ${dark};`)
+    .join(' ');
 }
 
 /** The same for a light background. They are needed only if the page itself uses the variables. */
 export function lightChartColours(): string {
-  return [INK, SOFT_INK, PAPER, AXIS, GRID, MARK, ...SERIES].map(({ variable, light }) => `--${variable}: ${light};`).join(' ');
+  return [INK, SOFT_INK, PAPER, AXIS, GRID, MARK, ...SERIES]
+    .map(({ variable, light }) => `--${variable}: ${light};`)
+    .join(' ');
 }
 
 function colour(variable: string, light: string, dark: string): Colour {

@@ -53,7 +53,8 @@ export function lineChart(chart: LineChart): string {
   const top = headHeight(chart) + 12;
   const bottom = top + (chart.plotHeight ?? PLOT_HEIGHT);
   const names = series.map(({ name }) => (name === '' ? 0 : widthOf(fitting(name)) + SWATCH + 24));
-  const box: Box = isBelow ? { left: 72, right: width - 30, top, bottom }
+  const box: Box = isBelow
+    ? { left: 72, right: width - 30, top, bottom }
     : { left: 80, right: width - Math.max(30, ...names), top, bottom };
   const xs = [...series.flatMap(({ points }) => points.map(([x]) => x)), ...marksOn('x', marks)];
   const ys = [
@@ -76,12 +77,18 @@ export function lineChart(chart: LineChart): string {
 }
 
 /** Places the names below the chart, in two columns if they are short enough. */
-function legendOf(series: readonly Series[], top: number, width: number): { readonly lines: readonly string[]; readonly height: number } {
+function legendOf(
+  series: readonly Series[],
+  top: number,
+  width: number,
+): { readonly lines: readonly string[]; readonly height: number } {
   const named = series.map((one, n) => ({ ...one, n })).filter(({ name }) => name !== '');
   const widest = Math.max(0, ...named.map(({ name }) => SWATCH + 6 + widthOf(fitting(name))));
   const columnWidth = (width - 2 * TEXT_LEFT) / 2;
   const columns = widest + 8 <= columnWidth ? 2 : 1;
-  const lines = named.map((one, i) => swatch(one, one.n, TEXT_LEFT + columnWidth * (i % columns), top + LABEL_GAP * Math.floor(i / columns)));
+  const lines = named.map((one, i) =>
+    swatch(one, one.n, TEXT_LEFT + columnWidth * (i % columns), top + LABEL_GAP * Math.floor(i / columns)),
+  );
   return { lines, height: LABEL_GAP * Math.ceil(named.length / columns) + 8 };
 }
 
@@ -90,12 +97,18 @@ function legendOf(series: readonly Series[], top: number, width: number): { read
  * connection is drawn.
  */
 function swatch(series: Series, n: number, x: number, y: number, start = ''): string {
-  return element('g', {},
+  return element(
+    'g',
+    {},
     element('path', {
-      'd': `M${start}${rounded(x)},${rounded(y)}h${SWATCH}`, 'fill': 'none', 'stroke': seriesColour(n),
-      'stroke-width': 2, 'stroke-dasharray': dashOf(n),
+      'd': `M${start}${rounded(x)},${rounded(y)}h${SWATCH}`,
+      'fill': 'none',
+      'stroke': seriesColour(n),
+      'stroke-width': 2,
+      'stroke-dasharray': dashOf(n),
     }),
-    textAt(x + SWATCH + 6, y + 4, fitting(series.name)));
+    textAt(x + SWATCH + 6, y + 4, fitting(series.name)),
+  );
 }
 
 function marksOn(axis: Mark['axis'], marks: readonly Mark[]): readonly number[] {
@@ -103,14 +116,24 @@ function marksOn(axis: Mark['axis'], marks: readonly Mark[]): readonly number[] 
 }
 
 function lineOf(series: Series, n: number, x: Placed, y: Placed): string {
-  const path = line<Point>().x(([px]) => px).y(([, py]) => py)
+  const path = line<Point>()
+    .x(([px]) => px)
+    .y(([, py]) => py)
     .curve(series.step === true ? curveStepAfter : curveLinear);
   const shown = series.points.filter((point) => isWithin(point, x.axis));
   const placed = thinned(shown.map(([px, py]) => [rounded(x.place(px)), rounded(y.place(py))]));
-  return element('path', {
-    'd': path(placed) ?? '', 'fill': 'none', 'stroke': seriesColour(n), 'stroke-width': 2, 'stroke-linejoin': 'round',
-    'stroke-dasharray': dashOf(n),
-  }, tooltip(series.name));
+  return element(
+    'path',
+    {
+      'd': path(placed) ?? '',
+      'fill': 'none',
+      'stroke': seriesColour(n),
+      'stroke-width': 2,
+      'stroke-linejoin': 'round',
+      'stroke-dasharray': dashOf(n),
+    },
+    tooltip(series.name),
+  );
 }
 
 /** If there are several lines, they have different dashes. */
@@ -139,23 +162,31 @@ function thinned(points: readonly Point[]): readonly Point[] {
 
 function bandOf({ band = [] }: Series, n: number, x: Placed, y: Placed): string {
   if (band.length === 0) return '';
-  const path = area<readonly [number, number, number]>().x(([px]) => rounded(x.place(px)))
-    .y0(([, low]) => rounded(y.place(low))).y1(([, , high]) => rounded(y.place(high)));
+  const path = area<readonly [number, number, number]>()
+    .x(([px]) => rounded(x.place(px)))
+    .y0(([, low]) => rounded(y.place(low)))
+    .y1(([, , high]) => rounded(y.place(high)));
   return element('path', { 'd': path([...band]) ?? '', 'fill': seriesColour(n), 'fill-opacity': 0.15 });
 }
 
 function dotsOf({ points, pointWords }: Series, n: number, x: Placed, y: Placed): string {
   if (pointWords === undefined) return '';
-  return points.map(([px, py], i) => element('circle', {
-    cx: x.place(px), cy: y.place(py), r: 4, fill: seriesColour(n),
-  }, tooltip(pointWords[i] ?? ''))).join('');
+  return points
+    .map(([px, py], i) =>
+      element(
+        'circle',
+        { cx: x.place(px), cy: y.place(py), r: 4, fill: seriesColour(n) },
+        tooltip(pointWords[i] ?? ''),
+      ),
+    )
+    .join('');
 }
 
 function markOf({ axis, at: value, label }: Mark, x: Placed, y: Placed, box: Box): string {
   const { left, right, top, bottom } = box;
   const place = axis === 'x' ? x.place(value) : y.place(value);
-  const ends = axis === 'x' ? { x1: place, y1: top, x2: place, y2: bottom }
-    : { x1: left, y1: place, x2: right, y2: place };
+  const ends =
+    axis === 'x' ? { x1: place, y1: top, x2: place, y2: bottom } : { x1: left, y1: place, x2: right, y2: place };
   const drawn = element('line', { ...ends, 'stroke': MARK, 'stroke-width': 1.5, 'stroke-dasharray': '5 4' });
   if (label === undefined) return drawn;
   const isLate = axis === 'x' && place + widthOf(label, 12) > right;
@@ -166,7 +197,12 @@ function markOf({ axis, at: value, label }: Mark, x: Placed, y: Placed, box: Box
 /** Text with an outline, so that it is legible over lines. */
 function overLines(x: number, y: number, text: string, anchor: 'start' | 'end'): string {
   return textAt(x, y, text, {
-    'text-anchor': anchor, 'font-size': 12, 'fill': MARK, 'stroke': PAPER, 'stroke-width': 3, 'paint-order': 'stroke',
+    'text-anchor': anchor,
+    'font-size': 12,
+    'fill': MARK,
+    'stroke': PAPER,
+    'stroke-width': 3,
+    'paint-order': 'stroke',
   });
 }
 

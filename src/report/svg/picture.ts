@@ -49,7 +49,9 @@ export function headHeight(words: ChartWords): number {
 
 function notesTop(words: ChartWords): number {
   const subtitles = subtitleLines(words).length;
-  return 50 + TITLE_HEIGHT * (titleLines(words).length - 1) + (subtitles === 0 ? 0 : 20 + LINE_HEIGHT * (subtitles - 1));
+  return (
+    50 + TITLE_HEIGHT * (titleLines(words).length - 1) + (subtitles === 0 ? 0 : 20 + LINE_HEIGHT * (subtitles - 1))
+  );
 }
 
 function titleLines(words: ChartWords): readonly string[] {
@@ -70,15 +72,26 @@ export function picture(words: ChartWords, { width, height }: Size, content: rea
   const titles = titleLines(words);
   const subtitleTop = 48 + TITLE_HEIGHT * (titles.length - 1);
   const attributes = {
-    'xmlns': 'http://www.w3.org/2000/svg', 'viewBox': `0 0 ${width} ${height}`, width, height, 'role': 'img',
-    'aria-labelledby': `${id}-title ${id}-desc`, 'font-family': 'system-ui, sans-serif', 'font-size': 13, 'fill': INK,
+    'xmlns': 'http://www.w3.org/2000/svg',
+    'viewBox': `0 0 ${width} ${height}`,
+    width,
+    height,
+    'role': 'img',
+    'aria-labelledby': `${id}-title ${id}-desc`,
+    'font-family': 'system-ui, sans-serif',
+    'font-size': 13,
+    'fill': INK,
   };
   const parts = [
     element('title', { id: `${id}-title` }, escapeMarkup(title)),
     element('desc', { id: `${id}-desc` }, escapeMarkup(description)),
     element('rect', { width, height, fill: PAPER }),
-    ...titles.map((line, i) => textAt(TEXT_LEFT, 28 + TITLE_HEIGHT * i, line, { 'font-size': TITLE_SIZE, 'font-weight': 600 })),
-    ...subtitleLines(words).map((line, i) => textAt(TEXT_LEFT, subtitleTop + LINE_HEIGHT * i, line, { fill: SOFT_INK })),
+    ...titles.map((line, i) =>
+      textAt(TEXT_LEFT, 28 + TITLE_HEIGHT * i, line, { 'font-size': TITLE_SIZE, 'font-weight': 600 }),
+    ),
+    ...subtitleLines(words).map((line, i) =>
+      textAt(TEXT_LEFT, subtitleTop + LINE_HEIGHT * i, line, { fill: SOFT_INK }),
+    ),
     ...noteLines(words).map((line, i) => textAt(TEXT_LEFT, notesTop(words) + LINE_HEIGHT * i, line)),
     ...content,
   ];
@@ -98,6 +111,7 @@ function noteLines(words: ChartWords): readonly string[] {
  */
 function idOf({ title, subtitle = '', description, width }: ChartWords): string {
   let hash = 7;
-  for (const character of `${title}\n${subtitle}\n${description}${width === undefined ? '' : `\n${width}`}`) hash = Math.imul(hash, 31) + (character.codePointAt(0) ?? 0) | 0;
+  for (const character of `${title}\n${subtitle}\n${description}${width === undefined ? '' : `\n${width}`}`)
+    hash = (Math.imul(hash, 31) + (character.codePointAt(0) ?? 0)) | 0;
   return `chart-${(hash >>> 0).toString(36)}`;
 }

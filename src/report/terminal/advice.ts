@@ -11,7 +11,9 @@ export type Advice = readonly (readonly [command: string, why: string])[];
  */
 export function adviceLines(next: Advice, width: number, paint: Paint): readonly string[] {
   if (next.length === 0) return [];
-  const lines = next.flatMap(([command, why]) =>
-    [...indented(printable(why), width).map((line) => paint.dim(line)), `    ${paint.command(printable(command))}`]);
+  const lines = next.flatMap(([command, why]) => [
+    ...indented(printable(why), width).map((line) => paint.dim(line)),
+    `    ${paint.command(printable(command))}`,
+  ]);
   return [paint.bold('What to try next'), ...lines];
 }

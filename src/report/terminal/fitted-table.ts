@@ -18,10 +18,16 @@ const LEAST_TEXT = 24;
 
 export function fittedTable(columns: readonly Column[], rows: readonly (readonly string[])[], width: number): string {
   const natural = columns.map(({ head }, i) => Math.max(head.length, ...rows.map((row) => at(row, i).length)));
-  return parts(columns, natural, width).map((part) => {
-    const numbers = part.flatMap(({ index }, i) => (at(columns, index).isNumber === true ? [i] : []));
-    return table(part.map(({ index }) => at(columns, index).head), rows.map((row) => part.map((place) => cell(at(row, place.index), place))), numbers);
-  }).join('\n\n');
+  return parts(columns, natural, width)
+    .map((part) => {
+      const numbers = part.flatMap(({ index }, i) => (at(columns, index).isNumber === true ? [i] : []));
+      return table(
+        part.map(({ index }) => at(columns, index).head),
+        rows.map((row) => part.map((place) => cell(at(row, place.index), place))),
+        numbers,
+      );
+    })
+    .join('\n\n');
 }
 
 function cell(text: string, { width }: Placed): string {

@@ -9,9 +9,7 @@ export interface Paint {
   readonly command: (text: string) => string;
 }
 
-export const PLAIN: Paint = {
-  bold: same, dim: same, good: same, bad: same, doubtful: same, command: same,
-};
+export const PLAIN: Paint = { bold: same, dim: same, good: same, bad: same, doubtful: same, command: same };
 
 function same(text: string): string {
   return text;

@@ -19,8 +19,11 @@ export function numberColumns(...heads: readonly string[]): readonly Column[] {
 /**
  * `right` contains the indexes of the columns that are aligned to the right, which are those with numbers.
  */
-export function table(head: readonly string[], rows: readonly (readonly string[])[],
-  right: readonly number[] = []): string {
+export function table(
+  head: readonly string[],
+  rows: readonly (readonly string[])[],
+  right: readonly number[] = [],
+): string {
   const drawn = new Table({
     head: [...head],
     colAligns: head.map((_, column) => (right.includes(column) ? 'right' : 'left')),
@@ -28,11 +31,30 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
     chars: Object.fromEntries(CORNERS.map((corner) => [corner, ''])),
   });
   for (const row of rows) drawn.push([...row]);
-  return drawn.toString().split('\n').map((line) => line.trimEnd()).join('\n');
+  return drawn
+    .toString()
+    .split('\n')
+    .map((line) => line.trimEnd())
+    .join('\n');
 }
 
-const CORNERS = ['top', 'top-mid', 'top-left', 'top-right', 'bottom', 'bottom-mid', 'bottom-left', 'bottom-right', 'left',
-  'left-mid', 'mid', 'mid-mid', 'right', 'right-mid', 'middle'];
+const CORNERS = [
+  'top',
+  'top-mid',
+  'top-left',
+  'top-right',
+  'bottom',
+  'bottom-mid',
+  'bottom-left',
+  'bottom-right',
+  'left',
+  'left-mid',
+  'mid',
+  'mid-mid',
+  'right',
+  'right-mid',
+  'middle',
+];
 
 /** Formats a number as `1,234,567`. */
 export function grouped(value: number): string {

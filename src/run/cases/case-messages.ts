@@ -7,8 +7,13 @@ import { suggestion } from '../../system-interface/nearest.ts';
  * Returns what is wrong with a message name, or null if it is valid. The parts are passed as they were
  * written.
  */
-export function messageProblem(from: string, to: string, kind: string, nodes: readonly NodeId[],
-  system: System): string | null {
+export function messageProblem(
+  from: string,
+  to: string,
+  kind: string,
+  nodes: readonly NodeId[],
+  system: System,
+): string | null {
   for (const end of [from, to]) if (!isNode(end, nodes)) return strangerProblem(end, nodes);
   if (from === to) return `names a link from node ${from} to itself, but nodes do not send messages to themselves`;
   if (system.messages.includes(kind) || system.isMessage?.(kind) === true) return null;

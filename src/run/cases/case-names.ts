@@ -31,7 +31,7 @@ export function nameProblems(testCase: Case, system: System): readonly Problem[]
     ...reseedProblems(testCase),
   ];
   // The system checks the plan as a whole only if each part is valid.
-  if (problems.length === 0 && settings.ok) problems.push(...system.checkPlan?.(plan, settings.value) ?? []);
+  if (problems.length === 0 && settings.ok) problems.push(...(system.checkPlan?.(plan, settings.value) ?? []));
   const most = MOST_PROBLEMS - problems.length;
   return most <= 0 ? problems : [...problems, ...overrideProblems(choices.overrides, plan, system, most)];
 }
@@ -54,7 +54,13 @@ function nodeProblems({ nodes }: Plan, { firstNode = 1 }: System): readonly Prob
 function mutantProblems({ mutant }: Plan, system: System): readonly Problem[] {
   if (mutant === undefined || findVariant(system, mutant) !== undefined) return [];
   const known = variantsOf(system).map(({ id }) => id);
-  return [{ path: 'plan.mutant', problem: `names an unknown mutant of ${system.name}: ${suggestion(mutant, known)}`, value: mutant }];
+  return [
+    {
+      path: 'plan.mutant',
+      problem: `names an unknown mutant of ${system.name}: ${suggestion(mutant, known)}`,
+      value: mutant,
+    },
+  ];
 }
 
 function workloadProblems({ workload: { mix, operator } }: Plan, system: System): readonly Problem[] {
@@ -62,7 +68,13 @@ function workloadProblems({ workload: { mix, operator } }: Plan, system: System)
   if (!parsed.ok || operator === undefined || parsed.value.operator !== undefined) {
     return ofSystem(['plan', 'workload', 'mix'], parsed);
   }
-  return [{ path: 'plan.workload.operator', problem: `must be left out, because ${system.name} has no operator`, value: operator }];
+  return [
+    {
+      path: 'plan.workload.operator',
+      problem: `must be left out, because ${system.name} has no operator`,
+      value: operator,
+    },
+  ];
 }
 
 function journalProblems(plan: Plan, system: System): readonly Problem[] {
@@ -96,8 +108,7 @@ function driftProblems(plan: Plan): readonly Problem[] {
   });
 }
 
-function faultProblems(fault: Fault, plan: Plan, system: System,
-  path: readonly PropertyKey[]): readonly Problem[] {
+function faultProblems(fault: Fault, plan: Plan, system: System, path: readonly PropertyKey[]): readonly Problem[] {
   const problems: Problem[] = [];
   const known = (target: Target, at: readonly PropertyKey[]): void => {
     const where = [...path, ...at];
@@ -138,8 +149,11 @@ function faultProblems(fault: Fault, plan: Plan, system: System,
 }
 
 /** The client of a `request` fault must not have the number of a client of the workload. */
-function playedClientProblems(client: number | undefined, { workload }: Plan,
-  path: readonly PropertyKey[]): readonly Problem[] {
+function playedClientProblems(
+  client: number | undefined,
+  { workload }: Plan,
+  path: readonly PropertyKey[],
+): readonly Problem[] {
   const taken = workload.clients + (workload.operator === undefined ? 0 : 1);
   if (client === undefined || client > taken) return [];
   const problem = `must be greater than ${taken}, because the clients of the workload have the numbers up to ${taken}`;
@@ -151,7 +165,16 @@ function whenProblems({ point, side }: When, system: System): readonly Problem[]
   const points = Object.entries(system.points);
   const effect = points.find(([name]) => name === point)?.[1].effect;
   if (effect === undefined) {
-    return [{ path: 'point', problem: `names an unknown point of ${system.name}: ${suggestion(point, points.map(([name]) => name))}`, value: point }];
+    return [
+      {
+        path: 'point',
+        problem: `names an unknown point of ${system.name}: ${suggestion(
+          point,
+          points.map(([name]) => name),
+        )}`,
+        value: point,
+      },
+    ];
   }
   if (side !== 'durable' || effect === 'persist') return [];
   const writes = points.filter(([, candidate]) => candidate.effect === 'persist').map(([name]) => name);
@@ -160,18 +183,23 @@ function whenProblems({ point, side }: When, system: System): readonly Problem[]
 }
 
 /** Checks that each node is in at most one group. */
-function groupProblems(groups: readonly (readonly Target[])[], path: readonly PropertyKey[],
-  known: (target: Target, at: readonly PropertyKey[]) => void): readonly Problem[] {
+function groupProblems(
+  groups: readonly (readonly Target[])[],
+  path: readonly PropertyKey[],
+  known: (target: Target, at: readonly PropertyKey[]) => void,
+): readonly Problem[] {
   const problems: Problem[] = [];
   const seen = new Set<Target>();
-  groups.forEach((group, g) => group.forEach((target, i) => {
-    known(target, ['groups', g, i]);
-    if (seen.has(target)) {
-      const problem = 'must be in only one group';
-      problems.push({ path: pathText([...path, 'groups', g, i]), problem, value: target });
-    }
-    seen.add(target);
-  }));
+  groups.forEach((group, g) =>
+    group.forEach((target, i) => {
+      known(target, ['groups', g, i]);
+      if (seen.has(target)) {
+        const problem = 'must be in only one group';
+        problems.push({ path: pathText([...path, 'groups', g, i]), problem, value: target });
+      }
+      seen.add(target);
+    }),
+  );
   return problems;
 }
 
@@ -183,7 +211,6 @@ function reseedProblems({ choices }: Case): readonly Problem[] {
   return [{ path: pathText(['choices', 'reseed', unordered, 'atEvent']), problem, value: reseeds[unordered]?.atEvent }];
 }
 
-function stranger(path: readonly PropertyKey[], node: string | number, plan: Plan,
-  value: Json | undefined): Problem {
+function stranger(path: readonly PropertyKey[], node: string | number, plan: Plan, value: Json | undefined): Problem {
   return { path: pathText(path), problem: strangerProblem(String(node), plan.nodes), value };
 }

@@ -20,7 +20,9 @@ export function inWrittenOrder(testCase: Case, system: System): unknown {
   const { plan, choices } = testCase;
   const orders = new MemberOrders();
   for (const example of examplePlans(plan.seed, system)) orders.learn(example);
-  const learnParsed = (parsed: Parsed<unknown> | undefined): void => { if (parsed?.ok === true) orders.learn(parsed.value); };
+  const learnParsed = (parsed: Parsed<unknown> | undefined): void => {
+    if (parsed?.ok === true) orders.learn(parsed.value);
+  };
   for (const fault of plan.faults) if (fault.type === 'request') learnParsed(system.parseCommand(fault.command));
   const overrides = Object.entries(choices.overrides).map(([decision, value]) => {
     if (typeof value === 'object' && value !== null) {
@@ -32,8 +34,11 @@ export function inWrittenOrder(testCase: Case, system: System): unknown {
   });
   const { formatVersion, programVersion, ...others } = testCase;
   return {
-    formatVersion, programVersion, ...others,
-    plan: orders.restored(plan), choices: { ...choices, overrides: Object.fromEntries(overrides) },
+    formatVersion,
+    programVersion,
+    ...others,
+    plan: orders.restored(plan),
+    choices: { ...choices, overrides: Object.fromEntries(overrides) },
   };
 }
 
@@ -56,8 +61,28 @@ function examplePlans(seed: string, system: System): readonly unknown[] {
  * The order of members in commands, and in faults that no system draws: the type first, and the times last.
  */
 const USUAL_ORDER: readonly string[] = [
-  'at', 'when', 'type', 'point', 'node', 'nth', 'side', 'from', 'to', 'groups', 'mates', 'message', 'timer', 'command', 'client', 'operation',
-  'extraUs', 'ppm', 'byUs', 'afterUs', 'forUs', 'downUs',
+  'at',
+  'when',
+  'type',
+  'point',
+  'node',
+  'nth',
+  'side',
+  'from',
+  'to',
+  'groups',
+  'mates',
+  'message',
+  'timer',
+  'command',
+  'client',
+  'operation',
+  'extraUs',
+  'ppm',
+  'byUs',
+  'afterUs',
+  'forUs',
+  'downUs',
 ];
 
 /**

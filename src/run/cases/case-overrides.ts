@@ -12,8 +12,12 @@ import { LIMITS } from './case-schema.ts';
 import { suggestion } from '../../system-interface/nearest.ts';
 
 /** The first `most` problems. */
-export function overrideProblems(table: { readonly [decision: string]: Json }, plan: Plan, system: System,
-  most: number): readonly Problem[] {
+export function overrideProblems(
+  table: { readonly [decision: string]: Json },
+  plan: Plan,
+  system: System,
+  most: number,
+): readonly Problem[] {
   const entries = Object.entries(table);
   if (entries.length > LIMITS.overrides) {
     const problem = `must have at most ${LIMITS.overrides} entries, but has ${entries.length}`;
@@ -33,7 +37,10 @@ function problemOf(id: string, value: Json, plan: Plan, system: System): string 
   if (read === null) {
     return `is not the name of a decision. Examples: ${exampleNames(system.messages, system.timers).join(', ')}`;
   }
-  const { named: { range }, parts } = read;
+  const {
+    named: { range },
+    parts,
+  } = read;
   const problem = nameProblem(parts, plan, system);
   if (problem !== null) return problem;
   if (range !== null) return range.safeParse(value).error?.issues[0]?.message ?? null;
@@ -41,8 +48,11 @@ function problemOf(id: string, value: Json, plan: Plan, system: System): string 
 }
 
 /** Whether what a decision's name speaks of is there. */
-function nameProblem({ from, to, message, node, timer, client }: NameParts,
-  { nodes, workload }: Plan, system: System): string | null {
+function nameProblem(
+  { from, to, message, node, timer, client }: NameParts,
+  { nodes, workload }: Plan,
+  system: System,
+): string | null {
   if (from !== undefined && to !== undefined && message !== undefined) {
     return messageProblem(from, to, message, nodes, system);
   }
@@ -58,5 +68,7 @@ function nameProblem({ from, to, message, node, timer, client }: NameParts,
 function operationProblem(value: Json, system: System, by: 'client' | 'operator'): string | null {
   if (value === null) return null;
   const parsed = system.parseOperation?.(value, by) ?? system.parseCommand(value);
-  return parsed.ok ? null : `must be an operation of ${by === 'client' ? 'a client' : 'the operator'}, or null: ${parsed.problems.map(({ problem }) => problem).join('; ')}`;
+  return parsed.ok
+    ? null
+    : `must be an operation of ${by === 'client' ? 'a client' : 'the operator'}, or null: ${parsed.problems.map(({ problem }) => problem).join('; ')}`;
 }

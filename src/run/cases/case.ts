@@ -19,9 +19,23 @@ export function formatCase(testCase: Case): string {
   const { formatVersion, programVersion, expect, stopAt, maxEvents, plan, choices } = testCase;
   const { seed, system, mutant, nodes, settings, network, disk, clocks, workload, phases, faults } = plan;
   const ordered = {
-    formatVersion, programVersion, expect, stopAt, maxEvents,
+    formatVersion,
+    programVersion,
+    expect,
+    stopAt,
+    maxEvents,
     plan: {
-      seed, system, mutant, nodes, settings, network, disk, clocks, workload, phases, faults,
+      seed,
+      system,
+      mutant,
+      nodes,
+      settings,
+      network,
+      disk,
+      clocks,
+      workload,
+      phases,
+      faults,
       initial: plan.initial,
     },
     choices,
@@ -36,7 +50,8 @@ function pretty(value: unknown, indent: string): string {
   const flat = flatJson(value);
   if (flat.length + indent.length <= WIDTH || typeof value !== 'object' || value === null) return flat;
   const inner = `${indent}  `;
-  if (Array.isArray(value)) return `[\n${value.map((element) => inner + pretty(element, inner)).join(',\n')}\n${indent}]`;
+  if (Array.isArray(value))
+    return `[\n${value.map((element) => inner + pretty(element, inner)).join(',\n')}\n${indent}]`;
   const members = membersOf(value).map(([key, member]) => `${inner}${JSON.stringify(key)}: ${pretty(member, inner)}`);
   return `{\n${members.join(',\n')}\n${indent}}`;
 }

@@ -27,7 +27,10 @@ export function checkCase(json: unknown, systems: readonly System[], schema = ca
   const name = json.plan.system;
   const system = systems.find((candidate) => candidate.name === name);
   if (system === undefined) {
-    const problem = `names an unknown system: ${suggestion(name, systems.map((known) => known.name))}`;
+    const problem = `names an unknown system: ${suggestion(
+      name,
+      systems.map((known) => known.name),
+    )}`;
     return { ok: false, problems: [{ path: 'plan.system', problem, value: name }] };
   }
   problems.push(...nameProblems(json, system));
@@ -47,8 +50,8 @@ function versionProblem(json: unknown): Problem | null {
   }
   const version: unknown = Object.getOwnPropertyDescriptor(json, 'formatVersion')?.value;
   if (version === 1) return null;
-  const problem = version === undefined ? 'is missing: this is not a case'
-    : 'must be 1, the only version that this program can read';
+  const problem =
+    version === undefined ? 'is missing: this is not a case' : 'must be 1, the only version that this program can read';
   return { path: 'formatVersion', problem, value: version };
 }
 
@@ -60,7 +63,8 @@ function versionProblem(json: unknown): Problem | null {
 function wildness(json: unknown): Problem | null {
   let level: readonly unknown[] = [json];
   for (let depth = 0; level.length > 0; depth++) {
-    if (depth > LIMITS.depth) return { path: '', problem: `must not be nested deeper than ${LIMITS.depth} levels`, value: undefined };
+    if (depth > LIMITS.depth)
+      return { path: '', problem: `must not be nested deeper than ${LIMITS.depth} levels`, value: undefined };
     const next: unknown[] = [];
     for (const value of level) {
       if (typeof value === 'string' && value.length > LIMITS.textLength) {

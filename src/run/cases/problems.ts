@@ -10,10 +10,16 @@ import { suggestion } from '../../system-interface/nearest.ts';
  * Converts a zod issue into problems. `input` is the value that was checked, and `base` is its path in the
  * file. Each unknown member becomes a problem of its own.
  */
-export function problemsOf(issue: z.core.$ZodIssue, input: unknown,
-  base: readonly PropertyKey[] = []): readonly Problem[] {
-  const at = (path: readonly PropertyKey[], problem: string): Problem =>
-    ({ path: pathText([...base, ...path]), problem, value: memberAt(input, path) });
+export function problemsOf(
+  issue: z.core.$ZodIssue,
+  input: unknown,
+  base: readonly PropertyKey[] = [],
+): readonly Problem[] {
+  const at = (path: readonly PropertyKey[], problem: string): Problem => ({
+    path: pathText([...base, ...path]),
+    problem,
+    value: memberAt(input, path),
+  });
   if (issue.code !== 'unrecognized_keys') return [at(issue.path, sentence(issue, memberAt(input, issue.path)))];
   const known = issue.message.split(' ');
   return issue.keys.map((key) => at([...issue.path, key], `is unknown here: ${suggestion(key, known)}`));
@@ -51,7 +57,11 @@ function sentence(issue: z.core.$ZodIssue, found: unknown): string {
   if (issue.code === 'invalid_type') return typeProblem(issue.expected, found);
   if (issue.code === 'too_small') return `must be at least ${String(issue.minimum)}${unitOf(issue.origin)}`;
   if (issue.code === 'too_big') return `must be at most ${String(issue.maximum)}${unitOf(issue.origin)}`;
-  if (issue.code === 'invalid_value') return `must be ${enumerated(issue.values.map((value) => shortJson(value)), 'or')}`;
+  if (issue.code === 'invalid_value')
+    return `must be ${enumerated(
+      issue.values.map((value) => shortJson(value)),
+      'or',
+    )}`;
   return issue.message;
 }
 

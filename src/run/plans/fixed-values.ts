@@ -42,12 +42,15 @@ export function numberAt(fixed: unknown, path: readonly string[]): number | unde
 export function planWith(plan: Plan, { settings: _, ...fixed }: FixedValues, reactionUs: Micros): unknown {
   const { workload } = plan;
   const isOperated = memberAt(fixed, ['workload', 'operator']) !== undefined;
-  const usual = { pace: { minUs: Math.floor(reactionUs / 2), medianUs: reactionUs, tailPpm: 0, maxUs: 2 * reactionUs } };
+  const usual = {
+    pace: { minUs: Math.floor(reactionUs / 2), medianUs: reactionUs, tailPpm: 0, maxUs: 2 * reactionUs },
+  };
   // If there are more clients than were drawn, each waits longer, so that the total rate of requests stays
   // the same.
   const times = Math.max(1, (numberAt(fixed, ['workload', 'clients']) ?? 0) / Math.max(1, workload.clients));
   const suited: WorkloadSettings = {
-    ...workload, pace: times === 1 ? workload.pace : slower(workload.pace, times),
+    ...workload,
+    pace: times === 1 ? workload.pace : slower(workload.pace, times),
     ...(isOperated ? { operator: workload.operator ?? usual } : {}),
   };
   const base = { ...plan, workload: suited, phases: { ...plan.phases, calmUs: calmFor(plan, fixed, reactionUs) } };
@@ -79,7 +82,8 @@ export function merge(drawn: unknown, fixed: Json): unknown;
 export function merge(drawn: unknown, fixed: Json): unknown {
   if (!isObject(drawn) || !isObject(fixed) || Object.keys(fixed).length === 0) return fixed;
   const members = new Map<string, unknown>(Object.entries(drawn));
-  for (const [name, value] of Object.entries(fixed)) members.set(name, members.has(name) ? merge(members.get(name), value) : value);
+  for (const [name, value] of Object.entries(fixed))
+    members.set(name, members.has(name) ? merge(members.get(name), value) : value);
   if ('medianUs' in drawn) orderLatency(members, fixed);
   return Object.fromEntries(members);
 }
@@ -98,7 +102,10 @@ function orderLatency(latency: Map<string, unknown>, fixed: object): void {
 
 function withoutOperator(plan: unknown): unknown {
   if (!isObject(plan) || !('workload' in plan) || !isObject(plan.workload)) return plan;
-  return { ...plan, workload: Object.fromEntries(Object.entries(plan.workload).filter(([name]) => name !== 'operator')) };
+  return {
+    ...plan,
+    workload: Object.fromEntries(Object.entries(plan.workload).filter(([name]) => name !== 'operator')),
+  };
 }
 
 function isObject(value: unknown): value is object {
@@ -110,10 +117,15 @@ function isObject(value: unknown): value is object {
  */
 export function withDriftWithin(plan: Plan, mostPpm: Ppm, fixed: FixedValues): Plan {
   const within = (ppm: number): number => Math.max(-mostPpm, Math.min(mostPpm, ppm));
-  const isFixed = (node: NodeId | string): boolean => memberAt(fixed, ['clocks', 'driftPpm', String(node)]) !== undefined;
-  const drifts = Object.entries(plan.clocks.driftPpm).map(([node, ppm]) => [node, isFixed(node) ? ppm : within(ppm)] as const);
+  const isFixed = (node: NodeId | string): boolean =>
+    memberAt(fixed, ['clocks', 'driftPpm', String(node)]) !== undefined;
+  const drifts = Object.entries(plan.clocks.driftPpm).map(
+    ([node, ppm]) => [node, isFixed(node) ? ppm : within(ppm)] as const,
+  );
   const slowed = (fault: Fault): Fault => (fault.type === 'drift' ? { ...fault, ppm: within(fault.ppm) } : fault);
   return {
-    ...plan, clocks: { driftPpm: Object.fromEntries(drifts) }, faults: fixed['faults'] === undefined ? plan.faults.map(slowed) : plan.faults,
+    ...plan,
+    clocks: { driftPpm: Object.fromEntries(drifts) },
+    faults: fixed['faults'] === undefined ? plan.faults.map(slowed) : plan.faults,
   };
 }

@@ -27,7 +27,12 @@ const { network, disk, clocks, workload, faults, phases } = planSchema.shape;
  * for scripts.
  */
 const PARTS: { readonly [part: string]: z.core.$ZodType } = {
-  network: z.strictObject(network.shape).omit({ held: true }), disk, clocks, workload, faults, phases,
+  network: z.strictObject(network.shape).omit({ held: true }),
+  disk,
+  clocks,
+  workload,
+  faults,
+  phases,
 };
 
 export const planValues: readonly PlanValue[] = [
@@ -46,13 +51,22 @@ function leaves(path: string, schema: z.core.$ZodType): readonly PlanValue[] {
 }
 
 function leaf(path: string, schema: z.core.$ZodType): PlanValue {
-  return { path, values: valuesOf(path, schema), isOpen: schema instanceof z.ZodCustom, accepts: (value) => z.safeParse(schema, value).success };
+  return {
+    path,
+    values: valuesOf(path, schema),
+    isOpen: schema instanceof z.ZodCustom,
+    accepts: (value) => z.safeParse(schema, value).success,
+  };
 }
 
 function valuesOf(path: string, schema: z.core.$ZodType): string {
   if (schema instanceof z.ZodNumber) return `a whole number from ${schema.minValue ?? ''} to ${schema.maxValue ?? ''}`;
   if (schema instanceof z.ZodBoolean) return 'true or false';
   if (schema instanceof z.ZodNull) return 'null';
-  if (schema instanceof z.ZodEnum) return enumerated(schema.options.map((option) => shortJson(option)), 'or');
+  if (schema instanceof z.ZodEnum)
+    return enumerated(
+      schema.options.map((option) => shortJson(option)),
+      'or',
+    );
   return path === 'faults' ? 'a list of faults, as in a case' : 'an object, as in a case';
 }

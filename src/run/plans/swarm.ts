@@ -5,13 +5,18 @@
  */
 import { assert } from '../../base/assert.ts';
 import { Stream } from '../../base/random.ts';
-import type {
-  DiskSettings, Latency, NetworkSettings, Plan, Ppm, WorkloadSettings,
-} from '../../kernel/plan.ts';
+import type { DiskSettings, Latency, NetworkSettings, Plan, Ppm, WorkloadSettings } from '../../kernel/plan.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import { below } from '../../system-interface/parse.ts';
 import type {
-  DrawnSettings, FaultKind, FixedValues, Parsed, Profile, System, SystemSwarm, WorldPace,
+  DrawnSettings,
+  FaultKind,
+  FixedValues,
+  Parsed,
+  Profile,
+  System,
+  SystemSwarm,
+  WorldPace,
 } from '../../system-interface/system.ts';
 import { LIMITS } from '../cases/case-schema.ts';
 import type { Case, StopAt } from '../cases/case-type.ts';
@@ -33,9 +38,7 @@ export interface SwarmOptions {
 const MAX_EVENTS = 400_000;
 
 /** Returns the case for a seed. It depends on the version of the program. */
-export function drawCase(
-  system: System, profile: Profile, seed: number, stopAt: StopAt, options: SwarmOptions,
-): Case {
+export function drawCase(system: System, profile: Profile, seed: number, stopAt: StopAt, options: SwarmOptions): Case {
   return caseOf(drawPlan(system, profile, seed, options), stopAt);
 }
 
@@ -55,8 +58,10 @@ export const UNDECIDED: Omit<Case, 'plan' | 'stopAt'> = {
 
 export function drawPlan(system: System, profile: Profile, seed: number, options: SwarmOptions): Plan {
   const { fixed } = options;
-  const drawn = fixed === undefined ? composePlan(system, profileOfSeed(system, profile, seed, options.nodes), seed, options)
-    : drawFixedPlan(system, profile, seed, { ...options, fixed });
+  const drawn =
+    fixed === undefined
+      ? composePlan(system, profileOfSeed(system, profile, seed, options.nodes), seed, options)
+      : drawFixedPlan(system, profile, seed, { ...options, fixed });
   assert(drawn.ok, 'a system draws Plans that it accepts', system.name, drawn.ok ? null : drawn.problems);
   return drawn.value;
 }
@@ -66,7 +71,10 @@ export function drawPlan(system: System, profile: Profile, seed: number, options
  * drawn cluster does not have, the cluster becomes larger.
  */
 export function drawFixedPlan(
-  system: System, profile: Profile, seed: number, options: SwarmOptions & { readonly fixed: FixedValues },
+  system: System,
+  profile: Profile,
+  seed: number,
+  options: SwarmOptions & { readonly fixed: FixedValues },
 ): Parsed<Plan> {
   const first = composePlan(system, profile, seed, options);
   if (first.ok || options.nodes !== undefined) return first;
@@ -88,13 +96,13 @@ function composePlan(system: System, profile: Profile, seed: number, options: Sw
   const drawnKinds = [
     ...profile.faults.filter(() => shape.chance(500_000)),
     ...(profile.rarely ?? []).filter(() => shape.chance(125_000)),
-    ...profile.always ?? [],
+    ...(profile.always ?? []),
   ];
   const drawnPace: WorldPace = { oneWayUs: shape.pick(ONE_WAY_US), syncUs: shape.pick(SYNC_US) };
   const { settings, pace } = drawSettings(stream, system, swarm, { nodes, size, pace: drawnPace, fixed });
   const parsed = system.parseSettings(settings);
   if (!parsed.ok) return { ok: false, problems: below(['plan', 'settings'], parsed.problems) };
-  const kinds = new Set([...drawnKinds, ...swarm.faults?.(parsed.value) ?? []]);
+  const kinds = new Set([...drawnKinds, ...(swarm.faults?.(parsed.value) ?? [])]);
   const services = system.services?.(parsed.value) ?? [];
   const reactionUs = swarm.reactionUs(parsed.value);
   const scene = { nodes: nodes.filter((node) => !services.includes(node)), timers: system.timers, kinds, reactionUs };
@@ -106,7 +114,13 @@ function composePlan(system: System, profile: Profile, seed: number, options: Sw
     ...(mutant === undefined ? {} : { mutant }),
     nodes,
     settings,
-    network: drawNetwork(stream('network'), pace, kinds, reactionUs, system.protocol.isBulk === undefined ? null : stream('bulk')),
+    network: drawNetwork(
+      stream('network'),
+      pace,
+      kinds,
+      reactionUs,
+      system.protocol.isBulk === undefined ? null : stream('bulk'),
+    ),
     disk: drawDisk(stream('disk'), pace, kinds),
     clocks: { driftPpm: kinds.has('drift') ? drawDrift(stream('drift'), nodes) : {} },
     workload: drawWorkload(stream, swarm, kinds, { nodes, size, settings: parsed.value, pace, reactionUs }),
@@ -124,7 +138,10 @@ export function fixPlan(plan: Plan, system: System, fixed: FixedValues): Parsed<
   if (!settings.ok) return { ok: false, problems: below(['plan', 'settings'], settings.problems) };
   const mostPpm = system.swarm.mostDriftPpm?.(settings.value) ?? null;
   const adapted = mostPpm === null ? plan : withDriftWithin(plan, mostPpm, fixed);
-  const parsed = checkCase({ ...UNDECIDED, stopAt: 'end', plan: planWith(adapted, fixed, system.swarm.reactionUs(settings.value)) }, [system]);
+  const parsed = checkCase(
+    { ...UNDECIDED, stopAt: 'end', plan: planWith(adapted, fixed, system.swarm.reactionUs(settings.value)) },
+    [system],
+  );
   return parsed.ok ? { ok: true, value: parsed.testCase.plan } : parsed;
 }
 
@@ -142,9 +159,13 @@ interface Drawing {
 const MOST_DRAWS = 100;
 
 function drawSettings(
-  streamOf: (what: string) => Stream, system: System, swarm: SystemSwarm, { nodes, size, pace: drawnPace, fixed }: Drawing,
+  streamOf: (what: string) => Stream,
+  system: System,
+  swarm: SystemSwarm,
+  { nodes, size, pace: drawnPace, fixed }: Drawing,
 ): DrawnSettings {
-  if (fixed === undefined) return { settings: swarm.settings(streamOf('settings'), drawnPace, nodes, size), pace: drawnPace };
+  if (fixed === undefined)
+    return { settings: swarm.settings(streamOf('settings'), drawnPace, nodes, size), pace: drawnPace };
   const pace = paceWith(drawnPace, fixed);
   const drawn = swarm.settings(streamOf('settings'), pace, nodes, size);
   if (swarm.adapt !== undefined) {
@@ -161,7 +182,12 @@ function drawSettings(
 
 function drawNodes(stream: Stream, name: string, swarm: SystemSwarm, size: number): readonly NodeId[] {
   const nodes = swarm.nodes?.(stream, size) ?? Array.from({ length: size }, (_, i) => i + 1);
-  assert(nodes.length >= size && nodes.length <= LIMITS.nodes, 'a system draws the nodes it was asked for', name, nodes);
+  assert(
+    nodes.length >= size && nodes.length <= LIMITS.nodes,
+    'a system draws the nodes it was asked for',
+    name,
+    nodes,
+  );
   return nodes;
 }
 
@@ -171,7 +197,11 @@ const SYNC_US = [200, 1_000, 5_000, 10_000, 20_000];
 
 /** `bulk` is null if the protocol has no bulk messages. */
 function drawNetwork(
-  stream: Stream, pace: WorldPace, kinds: ReadonlySet<FaultKind>, reactionUs: Micros, bulk: Stream | null,
+  stream: Stream,
+  pace: WorldPace,
+  kinds: ReadonlySet<FaultKind>,
+  reactionUs: Micros,
+  bulk: Stream | null,
 ): NetworkSettings {
   const tailPpm = stream.pick([5_000, 20_000, 100_000]);
   const lossPpm = stream.pick([2_000, 20_000, 80_000]);
@@ -220,7 +250,10 @@ interface Cluster {
 }
 
 function drawWorkload(
-  streamOf: (what: string) => Stream, swarm: SystemSwarm, kinds: ReadonlySet<FaultKind>, cluster: Cluster,
+  streamOf: (what: string) => Stream,
+  swarm: SystemSwarm,
+  kinds: ReadonlySet<FaultKind>,
+  cluster: Cluster,
 ): WorkloadSettings {
   const { nodes, size, settings, pace, reactionUs } = cluster;
   const stream = streamOf('workload');

@@ -17,8 +17,10 @@ const SHORT_RUNS_PPM = 667_000;
 
 /** Draws the length of the chaos phase, unless it is given, and the faults that happen at some time in it. */
 export function drawChaos(
-  streamOf: (what: string) => Stream, scene: Omit<FaultDrawSettings, 'chaosUs'>,
-  { chaos: [least, most], alwaysLong = false }: Profile, givenUs: Micros | undefined,
+  streamOf: (what: string) => Stream,
+  scene: Omit<FaultDrawSettings, 'chaosUs'>,
+  { chaos: [least, most], alwaysLong = false }: Profile,
+  givenUs: Micros | undefined,
 ): { readonly chaosUs: Micros; readonly timed: readonly TimedFault[] } {
   const stream = streamOf('chaos');
   const drawnUs = stream.between(least, most) * scene.reactionUs;
@@ -26,12 +28,17 @@ export function drawChaos(
   const chaosUs = Math.max(1, givenUs ?? drawnUs);
   const timed = drawTimedFaults(streamOf, { chaosUs, ...scene });
   if (!isShort) return { chaosUs, timed };
-  return { chaosUs: Math.ceil(chaosUs / 2), timed: timed.map(({ at, ...action }) => ({ at: Math.floor(at / 2), ...action })) };
+  return {
+    chaosUs: Math.ceil(chaosUs / 2),
+    timed: timed.map(({ at, ...action }) => ({ at: Math.floor(at / 2), ...action })),
+  };
 }
 
 /** Each kind has its own stream, so that turning one off does not change the others. */
 export function drawTimedFaults(
-  streamOf: (kind: string) => Stream, settings: FaultDrawSettings, types: FaultTypes = faultTypes,
+  streamOf: (kind: string) => Stream,
+  settings: FaultDrawSettings,
+  types: FaultTypes = faultTypes,
 ): readonly TimedFault[] {
   const { kinds, chaosUs, reactionUs, nodes } = settings;
   const faults: TimedFault[] = [];

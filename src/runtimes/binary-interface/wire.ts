@@ -8,7 +8,18 @@ export const WIRE_VERSION = 2;
 
 /** The first byte of a request. */
 export const EVENT = {
-  describe: 0, start: 1, stop: 2, tick: 3, wake: 4, receive: 5, propose: 6, read: 7, campaign: 8, transfer: 9, compact: 10, stored: 11,
+  describe: 0,
+  start: 1,
+  stop: 2,
+  tick: 3,
+  wake: 4,
+  receive: 5,
+  propose: 6,
+  read: 7,
+  campaign: 8,
+  transfer: 9,
+  compact: 10,
+  stored: 11,
   changeMembers: 12,
 } as const;
 
@@ -17,8 +28,21 @@ export const PLACE = { node: 1, now: 5, seed: 18 } as const;
 
 /** The first byte of each thing that a node requests. */
 export const EFFECT = {
-  send: 1, putState: 2, putEntry: 3, truncate: 4, putSnapshot: 5, write: 6, wait: 7, apply: 8, confirm: 9, wake: 10, note: 11, refuse: 12,
-  fail: 13, useMembers: 14, putValue: 15,
+  send: 1,
+  putState: 2,
+  putEntry: 3,
+  truncate: 4,
+  putSnapshot: 5,
+  write: 6,
+  wait: 7,
+  apply: 8,
+  confirm: 9,
+  wake: 10,
+  note: 11,
+  refuse: 12,
+  fail: 13,
+  useMembers: 14,
+  putValue: 15,
 } as const;
 
 const encoder = new TextEncoder();

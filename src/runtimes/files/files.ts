@@ -4,8 +4,7 @@
  */
 
 /** The names of POSIX. */
-export type FileErrorCode =
-  | 'EBADF' | 'EEXIST' | 'EFBIG' | 'EINVAL' | 'EISDIR' | 'ENOENT' | 'ENOTDIR' | 'ENOTEMPTY';
+export type FileErrorCode = 'EBADF' | 'EEXIST' | 'EFBIG' | 'EINVAL' | 'EISDIR' | 'ENOENT' | 'ENOTDIR' | 'ENOTEMPTY';
 
 export class FileError extends Error {
   override readonly name = 'FileError';
@@ -40,11 +39,23 @@ export interface FileStat {
  * inode 1.
  */
 export type FileRecord =
-  | { readonly type: 'create'; readonly folder: number; readonly name: string; readonly inode: number; readonly isFolder: boolean }
+  | {
+      readonly type: 'create';
+      readonly folder: number;
+      readonly name: string;
+      readonly inode: number;
+      readonly isFolder: boolean;
+    }
   | { readonly type: 'write'; readonly inode: number; readonly at: number; readonly bytes: Uint8Array }
   | { readonly type: 'truncate'; readonly inode: number; readonly size: number }
   | { readonly type: 'remove'; readonly folder: number; readonly name: string }
-  | { readonly type: 'rename'; readonly folder: number; readonly name: string; readonly toFolder: number; readonly toName: string };
+  | {
+      readonly type: 'rename';
+      readonly folder: number;
+      readonly name: string;
+      readonly toFolder: number;
+      readonly toName: string;
+    };
 
 /**
  * Paths are absolute, or relative to the root. All methods throw a `FileError` if they fail, and then change nothing. A file that

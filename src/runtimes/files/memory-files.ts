@@ -135,8 +135,10 @@ export class MemoryFiles implements Files {
     if (node === target.node) return;
     this.change({
       type: 'rename',
-      folder: source.folder.inode, name: source.name,
-      toFolder: target.folder.inode, toName: target.name,
+      folder: source.folder.inode,
+      name: source.name,
+      toFolder: target.folder.inode,
+      toName: target.name,
     });
   }
 

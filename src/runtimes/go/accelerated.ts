@@ -17,8 +17,14 @@ export function accelerated(module: Uint8Array): Uint8Array {
   const addressOfRead = (table + read - imports.length) * 0x1_0000;
   const changes = { ...directCalls({ wasmWrite, handleEvent, addressOfRead }), ...reusableMemory(), ...largeStacks() };
   // Programs contain only the functions that they use.
-  return withInstructions(module, sections, new Map(Object.entries(changes).flatMap(([name, code]) => {
-    const number = numbers.get(name);
-    return number === undefined ? [] : [[number - imports.length, code]];
-  })));
+  return withInstructions(
+    module,
+    sections,
+    new Map(
+      Object.entries(changes).flatMap(([name, code]) => {
+        const number = numbers.get(name);
+        return number === undefined ? [] : [[number - imports.length, code]];
+      }),
+    ),
+  );
 }

@@ -7,7 +7,9 @@ import { FunctionValue, type ObjectValue, type Value } from './values.ts';
 export class Bridge implements ObjectValue {
   private pending: CallOfGo | null = null;
   private readonly resume: () => void;
-  private readonly wrapper = new FunctionValue(([id]) => new FunctionValue((args, self) => this.call(Number(id), args, self)));
+  private readonly wrapper = new FunctionValue(
+    ([id]) => new FunctionValue((args, self) => this.call(Number(id), args, self)),
+  );
 
   /** `resume` runs the program until it waits. */
   constructor(resume: () => void) {
@@ -46,9 +48,12 @@ class CallOfGo implements ObjectValue {
 
   get(name: string): Value {
     switch (name) {
-      case 'id': return this.id;
-      case 'args': return this.args;
-      default: return this.self;
+      case 'id':
+        return this.id;
+      case 'args':
+        return this.args;
+      default:
+        return this.self;
     }
   }
 

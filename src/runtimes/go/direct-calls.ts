@@ -10,7 +10,24 @@
  * the host resumes the program, `runtime.handleEvent` begins again in the same place. If there is input, it returns from
  * `syscall.Read` with it. Otherwise it handles the event.
  */
-import { call, type Code, equalI32, equalI64, i32, i64, leave, loadI32, loadI64, moveStackPointer, RETURN, stack, storeI32, storeI64, when, whenCalled } from './instructions.ts';
+import {
+  call,
+  type Code,
+  equalI32,
+  equalI64,
+  i32,
+  i64,
+  leave,
+  loadI32,
+  loadI64,
+  moveStackPointer,
+  RETURN,
+  stack,
+  storeI32,
+  storeI64,
+  when,
+  whenCalled,
+} from './instructions.ts';
 
 /** Addresses. The host stores 0 as the operation, because the runtime itself also calls `runtime.wasmWrite`. */
 export const DIRECT_CALL = { operation: 20, outcome: 24 } as const;
@@ -26,11 +43,18 @@ export interface CalledFunctions {
 }
 
 /** Returns the instructions for each function. */
-export function directCalls({ wasmWrite, handleEvent, addressOfRead }: CalledFunctions): Readonly<Record<string, Code>> {
+export function directCalls({
+  wasmWrite,
+  handleEvent,
+  addressOfRead,
+}: CalledFunctions): Readonly<Record<string, Code>> {
   const has = (outcome: number) => equalI32(loadI32(i32(DIRECT_CALL.outcome)), i32(outcome));
   /** Returns from the function if the host succeeds. Its return address is `depth` bytes from the stack pointer. */
   const attempt = (operation: number, depth = 0) => [
-    ...storeI32(i32(DIRECT_CALL.operation), i32(operation)), ...stack(depth), ...call(wasmWrite), ...when(has(OUTCOME.done), leave(depth)),
+    ...storeI32(i32(DIRECT_CALL.operation), i32(operation)),
+    ...stack(depth),
+    ...call(wasmWrite),
+    ...when(has(OUTCOME.done), leave(depth)),
   ];
   const wait = [...moveStackPointer(-8), ...storeI64(0, i64(addressOfRead)), ...i32(0), ...call(handleEvent), RETURN];
   return {

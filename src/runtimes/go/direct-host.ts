@@ -38,7 +38,13 @@ export function callDirectly(host: DirectHost, memory: GoMemory, operation: numb
   }
 }
 
-function callStream({ machine, input, isNested }: DirectHost, memory: GoMemory, operation: number, at: number, file: number): number {
+function callStream(
+  { machine, input, isNested }: DirectHost,
+  memory: GoMemory,
+  operation: number,
+  at: number,
+  file: number,
+): number {
   if (operation === OPERATION.write && (file === 1 || file === 2)) {
     const bytes = memory.slice(at + SLICE);
     machine.print(file, bytes);
@@ -63,7 +69,8 @@ function callFile(files: Files, memory: GoMemory, operation: number, at: number,
       if (bytes.length > 0) opened.position = opened.appends ? files.statOf(file).size : opened.position + bytes.length;
       return succeed(memory, at + 40, bytes.length);
     }
-    case OPERATION.readAt: return succeed(memory, at + 48, files.read(file, memory.slice(at + SLICE), memory.i64(at + 40)));
+    case OPERATION.readAt:
+      return succeed(memory, at + 48, files.read(file, memory.slice(at + SLICE), memory.i64(at + 40)));
     case OPERATION.writeAt: {
       const bytes = memory.slice(at + SLICE);
       files.write(file, bytes, memory.i64(at + 40));

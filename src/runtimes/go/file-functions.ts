@@ -15,7 +15,15 @@ export interface FileHost extends DirectHost {
   callAfterSync(callback: Value): void;
 }
 
-const FLAG = { writeOnly: 0o1, readWrite: 0o2, create: 0o100, exclusive: 0o200, truncate: 0o1000, append: 0o2000, folder: 0o200000 } as const;
+const FLAG = {
+  writeOnly: 0o1,
+  readWrite: 0o2,
+  create: 0o100,
+  exclusive: 0o200,
+  truncate: 0o1000,
+  append: 0o2000,
+  folder: 0o200000,
+} as const;
 const TYPE = { file: 0o100644, folder: 0o40755, stream: 0o10000 } as const;
 
 type Arguments = readonly Value[];
@@ -23,8 +31,13 @@ type Arguments = readonly Value[];
 export function fileFunctions(host: FileHost): ObjectValue {
   return new PlainObject({
     constants: new PlainObject({
-      O_WRONLY: FLAG.writeOnly, O_RDWR: FLAG.readWrite, O_CREAT: FLAG.create, O_EXCL: FLAG.exclusive, O_TRUNC: FLAG.truncate,
-      O_APPEND: FLAG.append, O_DIRECTORY: FLAG.folder,
+      O_WRONLY: FLAG.writeOnly,
+      O_RDWR: FLAG.readWrite,
+      O_CREAT: FLAG.create,
+      O_EXCL: FLAG.exclusive,
+      O_TRUNC: FLAG.truncate,
+      O_APPEND: FLAG.append,
+      O_DIRECTORY: FLAG.folder,
     }),
     read: new FunctionValue((args) => read(host, args)),
     write: new FunctionValue((args) => write(host, args)),
@@ -33,17 +46,24 @@ export function fileFunctions(host: FileHost): ObjectValue {
       return undefined;
     }),
     ...functionsOf(queries(host), (run, args) => answer(host, args.at(-1), () => run(args))),
-    ...functionsOf(changes(host), (run, args) => answer(host, args.at(-1), () => {
-      run(args);
-      return undefined;
-    })),
+    ...functionsOf(changes(host), (run, args) =>
+      answer(host, args.at(-1), () => {
+        run(args);
+        return undefined;
+      }),
+    ),
   });
 }
 
 type Operations<T> = Readonly<Record<string, (args: Arguments) => T>>;
 
-function functionsOf<T>(operations: Operations<T>, call: (run: (args: Arguments) => T, args: Arguments) => undefined): Readonly<Record<string, Value>> {
-  return Object.fromEntries(Object.entries(operations).map(([name, run]) => [name, new FunctionValue((args) => call(run, args))]));
+function functionsOf<T>(
+  operations: Operations<T>,
+  call: (run: (args: Arguments) => T, args: Arguments) => undefined,
+): Readonly<Record<string, Value>> {
+  return Object.fromEntries(
+    Object.entries(operations).map(([name, run]) => [name, new FunctionValue((args) => call(run, args))]),
+  );
 }
 
 function queries(host: FileHost): Operations<Value> {
@@ -62,7 +82,9 @@ function changes(host: FileHost): Operations<void> {
   const { files } = host.machine;
   /** There are no users and no permissions, and files have no times. */
   const change = ([path]: Arguments) => void files.stat(pathOf(host, path));
-  const link = () => { throw new ThrownValue('there are no links', 'ENOSYS'); };
+  const link = () => {
+    throw new ThrownValue('there are no links', 'ENOSYS');
+  };
   return {
     close: ([file]) => {
       if (isStream(file)) return;
@@ -75,9 +97,15 @@ function changes(host: FileHost): Operations<void> {
     unlink: ([path]) => files.remove(pathOf(host, path), 'file'),
     rmdir: ([path]) => files.remove(pathOf(host, path), 'folder'),
     rename: ([from, to]) => files.rename(pathOf(host, from), pathOf(host, to)),
-    chmod: change, chown: change, lchown: change, utimes: change,
-    fchmod: () => {}, fchown: () => {},
-    link, symlink: link, readlink: link,
+    chmod: change,
+    chown: change,
+    lchown: change,
+    utimes: change,
+    fchmod: () => {},
+    fchown: () => {},
+    link,
+    symlink: link,
+    readlink: link,
   };
 }
 
@@ -105,8 +133,12 @@ function open({ machine: { files }, openFiles }: FileHost, path: string, flags: 
   if (has(FLAG.folder) && files.stat(path).type !== 'folder') throw new FileError('ENOTDIR');
   const appends = has(FLAG.append);
   const file = files.open(path, {
-    read: !has(FLAG.writeOnly), write: has(FLAG.writeOnly) || has(FLAG.readWrite),
-    append: appends, create: has(FLAG.create), exclusive: has(FLAG.exclusive), truncate: has(FLAG.truncate),
+    read: !has(FLAG.writeOnly),
+    write: has(FLAG.writeOnly) || has(FLAG.readWrite),
+    append: appends,
+    create: has(FLAG.create),
+    exclusive: has(FLAG.exclusive),
+    truncate: has(FLAG.truncate),
   });
   if (files.statOf(file).type === 'file') openFiles.set(file, { position: 0, appends });
   return file;
@@ -122,7 +154,10 @@ function truncate({ machine: { files } }: FileHost, path: string, size: number):
 function read(host: FileHost, [file, buffer, start, length, position, callback]: Arguments): undefined {
   const target = part(buffer, start, length);
   if (file === 0) host.input.read(target, (count) => host.callLater(callback, [null, count]));
-  else answer(host, callback, () => host.machine.files.read(Number(file), target, typeof position === 'number' ? position : null));
+  else
+    answer(host, callback, () =>
+      host.machine.files.read(Number(file), target, typeof position === 'number' ? position : null),
+    );
 }
 
 function write(host: FileHost, [file, buffer, start, length, position, callback]: Arguments): undefined {
@@ -149,12 +184,18 @@ class Stat implements ObjectValue {
 
   get(name: string): Value {
     switch (name) {
-      case 'isDirectory': return new FunctionValue(() => this.stat?.type === 'folder');
-      case 'mode': return TYPE[this.stat?.type ?? 'stream'];
-      case 'size': return this.stat?.size ?? 0;
-      case 'ino': return this.stat?.inode ?? 0;
-      case 'nlink': return 1;
-      default: return 0;
+      case 'isDirectory':
+        return new FunctionValue(() => this.stat?.type === 'folder');
+      case 'mode':
+        return TYPE[this.stat?.type ?? 'stream'];
+      case 'size':
+        return this.stat?.size ?? 0;
+      case 'ino':
+        return this.stat?.inode ?? 0;
+      case 'nlink':
+        return 1;
+      default:
+        return 0;
     }
   }
 

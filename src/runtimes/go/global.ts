@@ -7,15 +7,23 @@ import { FunctionValue, type ObjectValue, PlainObject, textOf, ThrownValue, type
 export function globalObject(host: FileHost, folder: WorkingFolder): PlainObject {
   const { machine } = host;
   return new PlainObject({
-    Object: new FunctionValue(() => new PlainObject(), (value) => typeof value === 'object' && value !== null),
+    Object: new FunctionValue(
+      () => new PlainObject(),
+      (value) => typeof value === 'object' && value !== null,
+    ),
     Array: new FunctionValue(([length]) => new Array<Value>(Number(length ?? 0)).fill(undefined), Array.isArray),
-    Uint8Array: new FunctionValue(([from]) => newBytes(from), (value) => value instanceof Uint8Array),
+    Uint8Array: new FunctionValue(
+      ([from]) => newBytes(from),
+      (value) => value instanceof Uint8Array,
+    ),
     Date: new FunctionValue(() => date(machine)),
     console: new PlainObject({ log: printer(machine, 1), warn: printer(machine, 2), error: printer(machine, 2) }),
-    crypto: new PlainObject({ getRandomValues: new FunctionValue(([bytes]) => {
-      if (bytes instanceof Uint8Array) fillRandomly(machine, bytes);
-      return bytes;
-    }) }),
+    crypto: new PlainObject({
+      getRandomValues: new FunctionValue(([bytes]) => {
+        if (bytes instanceof Uint8Array) fillRandomly(machine, bytes);
+        return bytes;
+      }),
+    }),
     fs: fileFunctions(host),
     path: new PlainObject({ resolve: new FunctionValue(([path]) => folder.resolve(textOf(path))) }),
     process: processObject(machine, folder),
@@ -39,7 +47,11 @@ export class WorkingFolder {
 function processObject(machine: Machine, folder: WorkingFolder): ObjectValue {
   const user = new FunctionValue(() => 0);
   const members = new PlainObject({
-    ppid: 1, getuid: user, getgid: user, geteuid: user, getegid: user,
+    ppid: 1,
+    getuid: user,
+    getgid: user,
+    geteuid: user,
+    getegid: user,
     getgroups: new FunctionValue(() => []),
     umask: new FunctionValue(() => 0o22),
     cwd: new FunctionValue(() => folder.path),
@@ -58,7 +70,9 @@ function processObject(machine: Machine, folder: WorkingFolder): ObjectValue {
   let pid: number | undefined;
   return {
     get: (name) => (name === 'pid' ? (pid ??= 1 + (machine.random() >>> 10)) : members.get(name)),
-    set: (name, value) => { members.set(name, value); },
+    set: (name, value) => {
+      members.set(name, value);
+    },
   };
 }
 
@@ -71,7 +85,10 @@ function newBytes(from: Value): Uint8Array {
 /** The time zone is UTC. */
 function date(machine: Machine): ObjectValue {
   const milliseconds = Number(machine.wallNs() / 1_000_000n);
-  return new PlainObject({ getTimezoneOffset: new FunctionValue(() => 0), getTime: new FunctionValue(() => milliseconds) });
+  return new PlainObject({
+    getTimezoneOffset: new FunctionValue(() => 0),
+    getTime: new FunctionValue(() => milliseconds),
+  });
 }
 
 function printer(machine: Machine, stream: 1 | 2): FunctionValue {

@@ -25,7 +25,8 @@ export class GoInstances {
 
   /** The process must not have ended with an exception. */
   giveBack(instance: GoInstance): void {
-    if (this.image !== null && this.free.length < KEPT_INSTANCES && instance.reset(this.image)) this.free.push(instance);
+    if (this.image !== null && this.free.length < KEPT_INSTANCES && instance.reset(this.image))
+      this.free.push(instance);
   }
 }
 
@@ -43,9 +44,15 @@ export class GoInstance {
     const imports = WebAssembly.Module.imports(module).map((each) => new Import(each));
     this.imports = imports;
     const modules = new Set(imports.map((each) => each.module));
-    const { exports } = new WebAssembly.Instance(module, Object.fromEntries([...modules].map((name) => [
-      name, Object.fromEntries(imports.filter((each) => each.module === name).map((each) => [each.name, each.called])),
-    ])));
+    const { exports } = new WebAssembly.Instance(
+      module,
+      Object.fromEntries(
+        [...modules].map((name) => [
+          name,
+          Object.fromEntries(imports.filter((each) => each.module === name).map((each) => [each.name, each.called])),
+        ]),
+      ),
+    );
     const { mem, run, resume, getsp } = exports;
     assert(mem instanceof WebAssembly.Memory, 'a Go module exports its memory');
     assert(isFunction(run) && isFunction(resume) && isFunction(getsp), 'a Go module exports its functions');
@@ -82,7 +89,9 @@ class Import {
   readonly module: string;
   readonly name: string;
   run: ImportedFunction = missing;
-  readonly called: ImportedFunction = (stackPointer) => { this.run(stackPointer); };
+  readonly called: ImportedFunction = (stackPointer) => {
+    this.run(stackPointer);
+  };
 
   constructor({ module, name }: { readonly module: string; readonly name: string }) {
     this.module = module;

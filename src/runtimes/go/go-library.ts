@@ -48,7 +48,8 @@ export class GoLibrary implements Channel {
       return { bytes, length: 0 };
     }
     const nowUs = Number(header.getBigUint64(PLACE.now, true));
-    if (event === EVENT.start) this.nodes.set(number, new GoNode(this.program, nowUs, header.getUint32(PLACE.seed, true)));
+    if (event === EVENT.start)
+      this.nodes.set(number, new GoNode(this.program, nowUs, header.getUint32(PLACE.seed, true)));
     const node = present(this.nodes.get(number), 'the node is running');
     node.machine.advance(nowUs);
     return event === EVENT.wake ? node.wake() : node.handle(bytes);

@@ -47,12 +47,15 @@ export class GoProcess implements Process, FileHost, RuntimeHost {
     this.instance = instances.take();
     const { memory, stackPointer } = this.instance;
     this.instance.connect({
-      ...named('runtime', runtimeFunctions(memory, this)), ...named('syscall/js', valueFunctions(memory, references, stackPointer)),
+      ...named('runtime', runtimeFunctions(memory, this)),
+      ...named('syscall/js', valueFunctions(memory, references, stackPointer)),
     });
     const words = ['program', ...machine.args];
     const variables = Object.entries(machine.environment).map(([name, value]) => `${name}=${value}`);
     const list = this.writeWords(words, variables.sort());
-    this.run(() => { this.enter(() => this.instance.run(words.length, list)); });
+    this.run(() => {
+      this.enter(() => this.instance.run(words.length, list));
+    });
   }
 
   get wakeAtUs(): Micros {
@@ -147,10 +150,12 @@ export class GoProcess implements Process, FileHost, RuntimeHost {
 
   /** Writes two lists of addresses of texts. Each ends with 0. Returns the address of the first one. */
   private writeWords(words: readonly string[], variables: readonly string[]): number {
-    const texts = [...words, null, ...variables, null].map((text) => text === null ? null : encoded(`${text}\0`));
+    const texts = [...words, null, ...variables, null].map((text) => (text === null ? null : encoded(`${text}\0`)));
     const size = texts.reduce((sum, text) => sum + 8 + (text?.length ?? 0), 0);
     if (size > WORDS.end - WORDS.start) {
-      throw new ProgramError(`the arguments and environment variables of a Go program can have ${WORDS.end - WORDS.start} bytes, but these need ${size}`);
+      throw new ProgramError(
+        `the arguments and environment variables of a Go program can have ${WORDS.end - WORDS.start} bytes, but these need ${size}`,
+      );
     }
     const { memory } = this.instance;
     let at = WORDS.start + 8 * texts.length;

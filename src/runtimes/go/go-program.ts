@@ -26,7 +26,9 @@ function compiled(file: Uint8Array): WebAssembly.Module {
   try {
     return new WebAssembly.Module(file);
   } catch (error) {
-    throw new ProgramLoadError(`it is no valid WebAssembly module (${error instanceof Error ? error.message : String(error)}); ${BUILD}`);
+    throw new ProgramLoadError(
+      `it is no valid WebAssembly module (${error instanceof Error ? error.message : String(error)}); ${BUILD}`,
+    );
   }
 }
 
@@ -34,10 +36,13 @@ function compiled(file: Uint8Array): WebAssembly.Module {
 function otherTarget(module: WebAssembly.Module): string | null {
   const imports = [...new Set(WebAssembly.Module.imports(module).map((each) => each.module))];
   const exports = new Set(WebAssembly.Module.exports(module).map(({ name }) => name));
-  if (imports.some((name) => name.startsWith('wasi'))) return 'it was built for WASI (GOOS=wasip1 or another compiler), and not for JavaScript';
+  if (imports.some((name) => name.startsWith('wasi')))
+    return 'it was built for WASI (GOOS=wasip1 or another compiler), and not for JavaScript';
   const hasGoImports = imports.some((name) => name === 'gojs' || name === 'go');
   if (!['mem', 'run', 'resume', 'getsp'].every((name) => exports.has(name))) {
-    return hasGoImports ? 'it was built with TinyGo, and not with the ordinary Go compiler' : 'it is a WebAssembly module, but no Go program';
+    return hasGoImports
+      ? 'it was built with TinyGo, and not with the ordinary Go compiler'
+      : 'it is a WebAssembly module, but no Go program';
   }
   const others = imports.filter((name) => name !== 'gojs' && name !== 'go');
   return others.length > 0 ? `it imports functions from ${others.join(', ')}, which do not exist here` : null;

@@ -16,7 +16,9 @@ export interface RuntimeHost extends DirectHost {
 export function runtimeFunctions(memory: GoMemory, host: RuntimeHost): Readonly<Record<string, ImportedFunction>> {
   const { machine, timers } = host;
   return {
-    wasmExit: (sp) => { host.exitCode = memory.i32(sp + 8); },
+    wasmExit: (sp) => {
+      host.exitCode = memory.i32(sp + 8);
+    },
     wasmWrite: (sp) => {
       const operation = memory.u32(DIRECT_CALL.operation);
       memory.setI32(DIRECT_CALL.operation, 0);

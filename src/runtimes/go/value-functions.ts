@@ -5,11 +5,26 @@
 import type { GoMemory } from './go-memory.ts';
 import { encoded } from './go-memory.ts';
 import type { References } from './references.ts';
-import { callValue, elementOf, errorValue, FunctionValue, memberOf, setElement, setMember, textOf, ThrownValue, type Value } from './values.ts';
+import {
+  callValue,
+  elementOf,
+  errorValue,
+  FunctionValue,
+  memberOf,
+  setElement,
+  setMember,
+  textOf,
+  ThrownValue,
+  type Value,
+} from './values.ts';
 
 export type ImportedFunction = (stackPointer: number) => void;
 
-export function valueFunctions(memory: GoMemory, references: References, stackPointer: () => number): Readonly<Record<string, ImportedFunction>> {
+export function valueFunctions(
+  memory: GoMemory,
+  references: References,
+  stackPointer: () => number,
+): Readonly<Record<string, ImportedFunction>> {
   const load = (at: number) => references.load(memory, at);
   const store = (at: number, value: Value) => references.store(memory, at, value);
   /** Stores the result of a call, or the exception, and whether it succeeded. `place` is where they are on the stack. */
@@ -27,13 +42,16 @@ export function valueFunctions(memory: GoMemory, references: References, stackPo
     valueDelete: (sp) => setMember(load(sp + 8), memory.name(sp + 16), undefined),
     valueIndex: (sp) => store(sp + 24, elementOf(load(sp + 8), memory.u32(sp + 16))),
     valueSetIndex: (sp) => setElement(load(sp + 8), memory.u32(sp + 16), load(sp + 24)),
-    valueCall: (sp) => call(56, () => {
-      const self = load(sp + 8);
-      const name = memory.name(sp + 16);
-      return callValue(memberOf(self, name), references.loadAll(memory, sp + 32), self, name);
-    }),
-    valueInvoke: (sp) => call(40, () => callValue(load(sp + 8), references.loadAll(memory, sp + 16), undefined, 'the value')),
-    valueNew: (sp) => call(40, () => callValue(load(sp + 8), references.loadAll(memory, sp + 16), undefined, 'the constructor')),
+    valueCall: (sp) =>
+      call(56, () => {
+        const self = load(sp + 8);
+        const name = memory.name(sp + 16);
+        return callValue(memberOf(self, name), references.loadAll(memory, sp + 32), self, name);
+      }),
+    valueInvoke: (sp) =>
+      call(40, () => callValue(load(sp + 8), references.loadAll(memory, sp + 16), undefined, 'the value')),
+    valueNew: (sp) =>
+      call(40, () => callValue(load(sp + 8), references.loadAll(memory, sp + 16), undefined, 'the constructor')),
     valueLength: (sp) => memory.setI64(sp + 16, Number(memberOf(load(sp + 8), 'length') ?? 0)),
     valuePrepareString: (sp) => {
       const bytes = encoded(textOf(load(sp + 8)));

@@ -121,7 +121,11 @@ function addNumbers(found: Map<string, number>, reader: WasmReader): void {
 }
 
 /** Inserts instructions at the beginning of functions. Their numbers here do not count the imported functions. */
-export function withInstructions(module: Uint8Array, sections: readonly Section[], added: ReadonlyMap<number, readonly number[]>): Uint8Array {
+export function withInstructions(
+  module: Uint8Array,
+  sections: readonly Section[],
+  added: ReadonlyMap<number, readonly number[]>,
+): Uint8Array {
   const section = sections.find(({ id }) => id === SECTION.code);
   if (section === undefined) return module;
   const reader = new WasmReader(module, section.start, section.end);
@@ -135,14 +139,25 @@ export function withInstructions(module: Uint8Array, sections: readonly Section[
     const instructions = added.get(number);
     if (instructions !== undefined) {
       skipLocals(reader);
-      parts.push(module.subarray(copied, start), unsigned(size + instructions.length), module.subarray(body, reader.at), Uint8Array.from(instructions));
+      parts.push(
+        module.subarray(copied, start),
+        unsigned(size + instructions.length),
+        module.subarray(body, reader.at),
+        Uint8Array.from(instructions),
+      );
       copied = reader.at;
     }
     reader.at = body + size;
   }
   parts.push(module.subarray(copied, section.end));
   const size = parts.reduce((sum, part) => sum + part.length, 0);
-  return joined([module.subarray(0, section.header), Uint8Array.of(section.id), unsigned(size), ...parts, module.subarray(section.end)]);
+  return joined([
+    module.subarray(0, section.header),
+    Uint8Array.of(section.id),
+    unsigned(size),
+    ...parts,
+    module.subarray(section.end),
+  ]);
 }
 
 /** The local variables of a function are before its instructions: groups of a number and a type. */
@@ -156,7 +171,7 @@ function skipLocals(reader: WasmReader): void {
 export function unsigned(value: number): Uint8Array {
   const bytes: number[] = [];
   let left = value;
-  for (; left >= 0x80; left = Math.floor(left / 0x80)) bytes.push(left % 0x80 + 0x80);
+  for (; left >= 0x80; left = Math.floor(left / 0x80)) bytes.push((left % 0x80) + 0x80);
   return Uint8Array.from([...bytes, left]);
 }
 

@@ -19,7 +19,14 @@ export interface Bundle {
 }
 
 const LOADERS: { readonly [extension: string]: Loader } = {
-  '.js': 'js', '.cjs': 'js', '.mjs': 'js', '.jsx': 'jsx', '.ts': 'ts', '.cts': 'ts', '.mts': 'ts', '.tsx': 'tsx',
+  '.js': 'js',
+  '.cjs': 'js',
+  '.mjs': 'js',
+  '.jsx': 'jsx',
+  '.ts': 'ts',
+  '.cts': 'ts',
+  '.mts': 'ts',
+  '.tsx': 'tsx',
 };
 const BUILTIN = new RegExp(`^(node:.*|${builtinModules.filter((name) => !name.startsWith('_')).join('|')})$`);
 const MOST_ERRORS = 5;
@@ -27,8 +34,11 @@ const nodeRequire = createRequire(import.meta.url);
 
 /** What files say about themselves. `whitewaterFile` is defined at the beginning of each file that uses one of these. */
 const ABOUT_FILE = {
-  '__filename': 'whitewaterFile.filename', '__dirname': 'whitewaterFile.dirname', 'require.main': 'whitewaterFile.main',
-  'import.meta.main': 'whitewaterFile.isMain', 'import.meta': 'whitewaterFile',
+  '__filename': 'whitewaterFile.filename',
+  '__dirname': 'whitewaterFile.dirname',
+  'require.main': 'whitewaterFile.main',
+  'import.meta.main': 'whitewaterFile.isMain',
+  'import.meta': 'whitewaterFile',
 };
 const USES_ABOUT_FILE = /__filename|__dirname|require\.main|import\.meta/;
 const STRICT = /^(?:\s|\/\/.*|\/\*[^]*?\*\/)*(['"])use strict\1/;
@@ -44,26 +54,48 @@ export async function bundleProgram(file: string): Promise<Bundle> {
   const used = new Set<string>();
   const esbuild = await import('esbuild');
   const options = {
-    bundle: true, write: false, metafile: true, outfile: 'program.js', platform: 'node', target: 'node20', logLevel: 'silent', absWorkingDir: dirname(entry),
-    sourcemap: 'external', sourcesContent: false, mainFields: ['main'], conditions: ['node'], ignoreAnnotations: true, define: ABOUT_FILE,
-    supported: { 'dynamic-import': false }, plugins: [ownModules(entry, used)],
+    bundle: true,
+    write: false,
+    metafile: true,
+    outfile: 'program.js',
+    platform: 'node',
+    target: 'node20',
+    logLevel: 'silent',
+    absWorkingDir: dirname(entry),
+    sourcemap: 'external',
+    sourcesContent: false,
+    mainFields: ['main'],
+    conditions: ['node'],
+    ignoreAnnotations: true,
+    define: ABOUT_FILE,
+    supported: { 'dynamic-import': false },
+    plugins: [ownModules(entry, used)],
   } satisfies BuildOptions;
   const build = async (isAsync: boolean): Promise<Bundle> => {
-    const { outputFiles: [map, script], metafile } = isAsync ? await esbuild.build({ ...options, ...asModule(entry) })
+    const {
+      outputFiles: [map, script],
+      metafile,
+    } = isAsync
+      ? await esbuild.build({ ...options, ...asModule(entry) })
       : await esbuild.build({ ...options, entryPoints: [entry], format: 'cjs' });
     const isModule = metafile.inputs[basename(entry)]?.format === 'esm';
     return {
-      source: wrapped(script?.text ?? '', isModule && !hasOldModules(metafile), isAsync), map: mapOf(map?.text ?? ''), isModule,
-      usesStreams: ['stream', 'stream/promises'].some((name) => used.has(name)), path: pathOnMachine(entry, entry),
+      source: wrapped(script?.text ?? '', isModule && !hasOldModules(metafile), isAsync),
+      map: mapOf(map?.text ?? ''),
+      isModule,
+      usesStreams: ['stream', 'stream/promises'].some((name) => used.has(name)),
+      path: pathOnMachine(entry, entry),
       exportNames: new Map(Array.from(used, (name) => [name, namesIn(name)])),
     };
   };
   running++;
   try {
     // Only the second format allows `await` at the top level, and only the first allows everything that modules forbid.
-    return await build(false).catch(async (first: unknown) => build(true).catch((second: unknown) => {
-      throw usesTopLevelAwait(first) ? second : first;
-    }));
+    return await build(false).catch(async (first: unknown) =>
+      build(true).catch((second: unknown) => {
+        throw usesTopLevelAwait(first) ? second : first;
+      }),
+    );
   } catch (error) {
     if (!isBuildFailure(error)) throw error;
     throw new ProgramLoadError(`it can't be loaded:\n${error.errors.slice(0, MOST_ERRORS).map(shown).join('\n')}`);
@@ -84,7 +116,10 @@ function namesIn(name: string): string {
 
 /** A file that only imports the program exports nothing, so that the result is an ordinary script. */
 function asModule(entry: string) {
-  return { stdin: { contents: `import ${JSON.stringify(entry)}`, resolveDir: dirname(entry) }, format: 'esm' } satisfies BuildOptions;
+  return {
+    stdin: { contents: `import ${JSON.stringify(entry)}`, resolveDir: dirname(entry) },
+    format: 'esm',
+  } satisfies BuildOptions;
 }
 
 /** Whether some files are CommonJS modules. They may use what strict code forbids, and code that works in strict mode works without it. */
@@ -104,7 +139,9 @@ function wrapped(text: string, isStrict: boolean, isAsync: boolean): string {
 
 /** The folder of the program is the root of its machine. */
 function pathOnMachine(path: string, entry: string): string {
-  return `/${relative(dirname(entry), path).replaceAll('\\', '/').replace(/^(\.\.\/)+/, '')}`;
+  return `/${relative(dirname(entry), path)
+    .replaceAll('\\', '/')
+    .replace(/^(\.\.\/)+/, '')}`;
 }
 
 function ownModules(entry: string, used: Set<string>): Plugin {
@@ -115,7 +152,10 @@ function ownModules(entry: string, used: Set<string>): Plugin {
         used.add(path.replace(/^node:/, ''));
         return { path, namespace: 'node' };
       });
-      build.onLoad({ filter: /.*/, namespace: 'node' }, ({ path }) => ({ contents: `module.exports = whitewaterModule(${JSON.stringify(path)})`, loader: 'js' }));
+      build.onLoad({ filter: /.*/, namespace: 'node' }, ({ path }) => ({
+        contents: `module.exports = whitewaterModule(${JSON.stringify(path)})`,
+        loader: 'js',
+      }));
       build.onLoad({ filter: /\.[cm]?[jt]sx?$/ }, async ({ path }) => {
         const text = (await readFile(path, 'utf8')).replace(/^#!.*/, '');
         const contents = USES_ABOUT_FILE.test(text) ? aboutItself(text, path, entry) : text;

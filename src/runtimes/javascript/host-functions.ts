@@ -5,7 +5,10 @@ import type { Machine } from '../program.ts';
 import type { Host, HostFiles } from './guest/host.ts';
 
 /** The parts of `Host` that concern neither the promises nor the program. */
-export type MachineFunctions = Omit<Host, 'path' | 'settle' | 'takeUnobserved' | 'unobserved' | 'followPromises' | 'placeOf' | 'exportNames'>;
+export type MachineFunctions = Omit<
+  Host,
+  'path' | 'settle' | 'takeUnobserved' | 'unobserved' | 'followPromises' | 'placeOf' | 'exportNames'
+>;
 
 /** Typed arrays of a context have other classes, and the machine may keep what it receives. */
 const copied = (bytes: Uint8Array): Uint8Array => new Uint8Array(bytes);
@@ -13,28 +16,58 @@ const viewOf = (bytes: Uint8Array): Uint8Array => new Uint8Array(bytes.buffer, b
 
 export function functionsOf(machine: Machine): MachineFunctions {
   return {
-    args: machine.args, environment: machine.environment,
-    monotonicNs: () => machine.monotonicNs(), wallNs: () => machine.wallNs(), random: () => machine.random(),
-    print: (stream, data) => { machine.print(stream, typeof data === 'string' ? Buffer.from(data) : copied(data)); },
-    sync: (done) => { machine.sync(done); }, syncAndWait: () => { machine.syncAndWait(); },
+    args: machine.args,
+    environment: machine.environment,
+    monotonicNs: () => machine.monotonicNs(),
+    wallNs: () => machine.wallNs(),
+    random: () => machine.random(),
+    print: (stream, data) => {
+      machine.print(stream, typeof data === 'string' ? Buffer.from(data) : copied(data));
+    },
+    sync: (done) => {
+      machine.sync(done);
+    },
+    syncAndWait: () => {
+      machine.syncAndWait();
+    },
     files: filesOf(machine.files),
-    ...text, hash, url,
+    ...text,
+    hash,
+    url,
   };
 }
 
 function filesOf(files: Files): HostFiles {
   return {
     open: (path, flags) => attempt(() => files.open(path, flags)),
-    close: (descriptor) => attemptVoid(() => { files.close(descriptor); }),
+    close: (descriptor) =>
+      attemptVoid(() => {
+        files.close(descriptor);
+      }),
     read: (descriptor, target, position) => attempt(() => files.read(descriptor, viewOf(target), position)),
-    write: (descriptor, bytes, position) => attemptVoid(() => { files.write(descriptor, copied(bytes), position); }),
-    truncate: (descriptor, size) => attemptVoid(() => { files.truncate(descriptor, size); }),
+    write: (descriptor, bytes, position) =>
+      attemptVoid(() => {
+        files.write(descriptor, copied(bytes), position);
+      }),
+    truncate: (descriptor, size) =>
+      attemptVoid(() => {
+        files.truncate(descriptor, size);
+      }),
     stat: (path) => attempt(() => files.stat(path)),
     statOf: (descriptor) => attempt(() => files.statOf(descriptor)),
     list: (path) => attempt(() => files.list(path)),
-    makeFolder: (path) => attemptVoid(() => { files.makeFolder(path); }),
-    remove: (path, type) => attemptVoid(() => { files.remove(path, type); }),
-    rename: (from, to) => attemptVoid(() => { files.rename(from, to); }),
+    makeFolder: (path) =>
+      attemptVoid(() => {
+        files.makeFolder(path);
+      }),
+    remove: (path, type) =>
+      attemptVoid(() => {
+        files.remove(path, type);
+      }),
+    rename: (from, to) =>
+      attemptVoid(() => {
+        files.rename(from, to);
+      }),
   };
 }
 
@@ -79,7 +112,9 @@ const text = {
 
 function hash(algorithm: string, key: Uint8Array | null, bytes: Uint8Array): string | null {
   try {
-    return (key === null ? createHash(algorithm) : createHmac(algorithm, viewOf(key))).update(viewOf(bytes)).digest('hex');
+    return (key === null ? createHash(algorithm) : createHmac(algorithm, viewOf(key)))
+      .update(viewOf(bytes))
+      .digest('hex');
   } catch {
     return null;
   }
@@ -89,10 +124,33 @@ function url(address: string, base: string | null, member: string | null, value:
   try {
     const parsed = base === null ? new URL(address) : new URL(address, base);
     if (member !== null) Reflect.set(parsed, member, value);
-    const { href, origin, protocol, username, password, host, hostname, port, pathname, search, hash: fragment } = parsed;
-    return JSON.stringify({ href, origin, protocol, username, password, host, hostname, port, pathname, search, hash: fragment });
+    const {
+      href,
+      origin,
+      protocol,
+      username,
+      password,
+      host,
+      hostname,
+      port,
+      pathname,
+      search,
+      hash: fragment,
+    } = parsed;
+    return JSON.stringify({
+      href,
+      origin,
+      protocol,
+      username,
+      password,
+      host,
+      hostname,
+      port,
+      pathname,
+      search,
+      hash: fragment,
+    });
   } catch {
     return null;
   }
 }
-

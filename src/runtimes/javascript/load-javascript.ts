@@ -29,5 +29,7 @@ function imageOf({ source, map, ...rest }: Bundle): Image {
 
 function placeIn(map: SourceMap, line: number, column: number): string | null {
   const entry = map.findEntry(line - 1, column - 1);
-  return 'originalSource' in entry ? `${entry.originalSource}:${entry.originalLine + 1}:${entry.originalColumn + 1}` : null;
+  return 'originalSource' in entry
+    ? `${entry.originalSource}:${entry.originalLine + 1}:${entry.originalColumn + 1}`
+    : null;
 }

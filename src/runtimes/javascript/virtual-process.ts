@@ -29,25 +29,39 @@ export class VirtualProcess implements Process {
     const boot: unknown = runtimeScript().runInContext(context);
     assert(isBoot(boot), 'the runtime is no function');
     const host: Host = {
-      ...functionsOf(machine), path: image.path, placeOf: (line, column) => image.placeOf(line, column),
-      settle: () => { nothing.runInContext(context); },
+      ...functionsOf(machine),
+      path: image.path,
+      placeOf: (line, column) => image.placeOf(line, column),
+      settle: () => {
+        nothing.runInContext(context);
+      },
       takeUnobserved: () => this.promises.takeUnobserved(),
-      unobserved: (body) => { this.promises.ignoring(body); },
+      unobserved: (body) => {
+        this.promises.ignoring(body);
+      },
       exportNames: (module) => image.exportNames.get(module) ?? '',
-      followPromises: (get, set) => { this.promises.frame = { get, set }; },
+      followPromises: (get, set) => {
+        this.promises.frame = { get, set };
+      },
     };
     this.guest = boot(host, image.usesStreams);
     const main: unknown = image.script.runInContext(context);
     assert(isMain(main), 'the program is no function');
-    this.during(() => { this.guest.run(main, image.isModule, isLibrary); });
+    this.during(() => {
+      this.guest.run(main, image.isModule, isLibrary);
+    });
   }
 
   read(input: Uint8Array | null): void {
-    this.during(() => { this.guest.read(input); });
+    this.during(() => {
+      this.guest.read(input);
+    });
   }
 
   wake(): void {
-    this.during(() => { this.guest.wake(); });
+    this.during(() => {
+      this.guest.wake();
+    });
   }
 
   get wakeAtUs(): number {

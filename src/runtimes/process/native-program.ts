@@ -24,7 +24,9 @@ export function nativeProgram(file: string): Program {
   try {
     accessSync(file, constants.X_OK);
   } catch {
-    throw new ProgramLoadError('the file can\'t be executed; make it executable with chmod +x, or give a .js or .wasm file');
+    throw new ProgramLoadError(
+      "the file can't be executed; make it executable with chmod +x, or give a .js or .wasm file",
+    );
   }
   return { start: (machine) => runOutside(() => new NativeProcess(resolve(file), machine)) };
 }
@@ -51,7 +53,11 @@ class NativeProcess implements Process {
     execFileSync('mkfifo', paths);
     // Each pipe is opened for both directions, so that neither side waits until the other one has opened it.
     this.pipes = paths.map((path) => openSync(path, constants.O_RDWR | constants.O_NONBLOCK));
-    const child = spawn('sh', ['-c', SCRIPT, file, ...machine.args], { cwd: this.folder, detached: true, stdio: 'ignore' });
+    const child = spawn('sh', ['-c', SCRIPT, file, ...machine.args], {
+      cwd: this.folder,
+      detached: true,
+      stdio: 'ignore',
+    });
     child.unref();
     this.pid = child.pid;
   }

@@ -17,7 +17,7 @@ export function folderOf(machine: Machine): string {
     const length = files.read(files.open(FILE, { read: true, write: false }), bytes, 0);
     return new TextDecoder().decode(bytes.subarray(0, length));
   }
-  const folder = mkdtempSync(join(parent ??= makeParent(), 'node-'));
+  const folder = mkdtempSync(join((parent ??= makeParent()), 'node-'));
   files.write(files.open(FILE, { read: false, write: true, create: true }), new TextEncoder().encode(folder), 0);
   machine.sync(() => {});
   return folder;
@@ -27,7 +27,9 @@ export function folderOf(machine: Machine): string {
 function makeParent(): string {
   removeAbandoned();
   const folder = mkdtempSync(parentsOf(process.pid));
-  process.once('exit', () => { rmSync(folder, { recursive: true, force: true }); });
+  process.once('exit', () => {
+    rmSync(folder, { recursive: true, force: true });
+  });
   return folder;
 }
 

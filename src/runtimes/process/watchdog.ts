@@ -50,15 +50,21 @@ function keep({ command: [program = '', ...words], pipes, shared, port }: Keeper
   closeSync(output);
   let errors = '';
   let why: string | null = null;
-  child.stderr?.setEncoding('utf8').on('data', (text: string) => { errors = errors.length > KEPT_CHARACTERS ? errors : errors + text; });
+  child.stderr?.setEncoding('utf8').on('data', (text: string) => {
+    errors = errors.length > KEPT_CHARACTERS ? errors : errors + text;
+  });
   const end = (reason: string): void => {
     clearInterval(look);
     port.postMessage({ reason, isOverrun: why !== null, errors: errors.slice(0, KEPT_CHARACTERS) } satisfies Ending);
     Atomics.store(shared, SHARED.ended, 1);
     Atomics.notify(shared, SHARED.ended);
   };
-  child.on('error', (error) => { end(`can't be started (${error.message})`); });
-  child.on('close', (code, signal) => { end(why ?? (signal === null ? `ended with exit code ${code ?? 0}` : `was ended by ${signal}`)); });
+  child.on('error', (error) => {
+    end(`can't be started (${error.message})`);
+  });
+  child.on('close', (code, signal) => {
+    end(why ?? (signal === null ? `ended with exit code ${code ?? 0}` : `was ended by ${signal}`));
+  });
 
   let [seen, since] = [0, Date.now()];
   const look = setInterval(() => {

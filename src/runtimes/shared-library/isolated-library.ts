@@ -23,11 +23,13 @@ export class IsolatedLibrary implements Channel {
 
   constructor(file: string) {
     this.file = file;
-    process.once('exit', () => { this.running?.process.end(); });
+    process.once('exit', () => {
+      this.running?.process.end();
+    });
   }
 
   call(request: Uint8Array, length: number): Answered {
-    const { process: server, frames } = this.running ??= this.start();
+    const { process: server, frames } = (this.running ??= this.start());
     try {
       return server.ask(() => {
         frames.send(request, length);

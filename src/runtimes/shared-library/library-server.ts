@@ -31,7 +31,9 @@ async function serve(file: string): Promise<void> {
 /** Ends this process with its parent, even if the library never returns. */
 function endWithParent(): void {
   const { ppid: parent } = process;
-  setInterval(() => { if (process.ppid !== parent) process.kill(process.pid, 'SIGKILL'); }, 1000).unref();
+  setInterval(() => {
+    if (process.ppid !== parent) process.kill(process.pid, 'SIGKILL');
+  }, 1000).unref();
 }
 
 if (isMainThread) {

@@ -46,14 +46,18 @@ class SharedLibrary implements Channel {
 async function callOf(file: string): Promise<Call> {
   const own = await optional('node:ffi');
   if (own !== null && canOpen(own)) {
-    const { functions } = own.dlopen(file, { [SYMBOL]: { arguments: ['pointer', 'uint32', 'pointer', 'uint32'], return: 'uint32' } });
+    const { functions } = own.dlopen(file, {
+      [SYMBOL]: { arguments: ['pointer', 'uint32', 'pointer', 'uint32'], return: 'uint32' },
+    });
     const call = functions[SYMBOL];
     if (call !== undefined) return call;
   }
   const koffi = await optional('koffi');
   if (koffi === null) throw new LoadFailure('this needs Node.js 26 or newer, or the package koffi: npm install koffi');
   const { load } = (await import('koffi')).default;
-  const call: unknown = load(file).func(`uint32_t ${SYMBOL}(uint8_t *request, uint32_t length, uint8_t *answer, uint32_t capacity)`);
+  const call: unknown = load(file).func(
+    `uint32_t ${SYMBOL}(uint8_t *request, uint32_t length, uint8_t *answer, uint32_t capacity)`,
+  );
   if (isCall(call)) return call;
   throw new LoadFailure(`it has no function ${SYMBOL}`);
 }

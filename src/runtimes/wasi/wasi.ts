@@ -40,17 +40,28 @@ export class Wasi {
 
   private functionOf(name: string): SystemFunction {
     switch (name) {
-      case 'clock_time_get': return (_clock, _precision, time) => this.put(Number(time), this.nowUs * 1000n);
-      case 'clock_res_get': return (_clock, resolution) => this.put(Number(resolution), 1000n);
-      case 'random_get': return (start, length) => this.fill(Number(start), Number(length));
-      case 'fd_write': return (file, buffers, count, written) => this.write(Number(file), Number(buffers), Number(count), Number(written));
+      case 'clock_time_get':
+        return (_clock, _precision, time) => this.put(Number(time), this.nowUs * 1000n);
+      case 'clock_res_get':
+        return (_clock, resolution) => this.put(Number(resolution), 1000n);
+      case 'random_get':
+        return (start, length) => this.fill(Number(start), Number(length));
+      case 'fd_write':
+        return (file, buffers, count, written) =>
+          this.write(Number(file), Number(buffers), Number(count), Number(written));
       case 'args_sizes_get':
-      case 'environ_sizes_get': return (count, size) => this.none(Number(count), Number(size));
+      case 'environ_sizes_get':
+        return (count, size) => this.none(Number(count), Number(size));
       case 'args_get':
       case 'environ_get':
-      case 'sched_yield': return () => SUCCESS;
-      case 'proc_exit': return (code) => { throw new LibraryFailure(`it ended itself with exit code ${Number(code)}`); };
-      default: return () => BAD_FILE_DESCRIPTOR;
+      case 'sched_yield':
+        return () => SUCCESS;
+      case 'proc_exit':
+        return (code) => {
+          throw new LibraryFailure(`it ended itself with exit code ${Number(code)}`);
+        };
+      default:
+        return () => BAD_FILE_DESCRIPTOR;
     }
   }
 
@@ -79,7 +90,8 @@ export class Wasi {
     let total = 0;
     for (let i = 0; i < count; i++) {
       const [address, length] = [memory.getUint32(buffers + 8 * i, true), memory.getUint32(buffers + 8 * i + 4, true)];
-      if (this.printed.length < KEPT_CHARACTERS) this.printed += decoder.decode(new Uint8Array(memory.buffer, address, length));
+      if (this.printed.length < KEPT_CHARACTERS)
+        this.printed += decoder.decode(new Uint8Array(memory.buffer, address, length));
       total += length;
     }
     memory.setUint32(written, total, true);

@@ -24,7 +24,8 @@ export class WasmInstance {
     this.system = new Wasi(seed, () => new DataView(this.memory.buffer));
     const { exports } = new WebAssembly.Instance(module, { [WASI]: this.system.functions(imports) });
     const { memory, _initialize: initialize } = exports;
-    if ('_start' in exports) throw new LoadFailure('it is a program and no library; build it with -mexec-model=reactor');
+    if ('_start' in exports)
+      throw new LoadFailure('it is a program and no library; build it with -mexec-model=reactor');
     if (!(memory instanceof WebAssembly.Memory)) throw new LoadFailure('it does not export its memory');
     this.memory = memory;
     this.callLibrary = exported(exports, 'whitewater_call');
@@ -62,7 +63,10 @@ export class WasmInstance {
     try {
       return Number(call(...args)) >>> 0;
     } catch (error) {
-      const reason = error instanceof LibraryFailure ? error.message : `its code stopped (${error instanceof Error ? error.message : String(error)})`;
+      const reason =
+        error instanceof LibraryFailure
+          ? error.message
+          : `its code stopped (${error instanceof Error ? error.message : String(error)})`;
       const printed = firstLines(this.system.printed);
       throw new LibraryFailure(printed === '' ? reason : `${reason}: ${printed}`);
     }

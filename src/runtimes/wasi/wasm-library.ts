@@ -11,7 +11,9 @@ import { EVENT, PLACE } from '../binary-interface/wire.ts';
 
 /** Throws a `LoadFailure` if the module can't be used. */
 export function wasmChannel(module: WebAssembly.Module): Channel {
-  return WebAssembly.Module.imports(module).some((each) => each.module === 'gojs') ? new GoLibrary(module) : new WasmLibrary(module);
+  return WebAssembly.Module.imports(module).some((each) => each.module === 'gojs')
+    ? new GoLibrary(module)
+    : new WasmLibrary(module);
 }
 
 /** Throws a `LoadFailure` if this is no WebAssembly module. Browsers compile large modules only with `WebAssembly.compile`. */
@@ -19,7 +21,9 @@ export function compiled(bytes: Uint8Array): WebAssembly.Module {
   try {
     return new WebAssembly.Module(bytes);
   } catch (error) {
-    throw new LoadFailure(`it is no valid WebAssembly module (${error instanceof Error ? error.message : String(error)})`);
+    throw new LoadFailure(
+      `it is no valid WebAssembly module (${error instanceof Error ? error.message : String(error)})`,
+    );
   }
 }
 
@@ -43,7 +47,9 @@ export class WasmLibrary implements Channel {
     this.imports = imports.map(({ name }) => name);
     const unknown = imports.find((each) => each.module !== WASI || each.kind !== 'function');
     if (unknown === undefined) return;
-    throw new LoadFailure(`it imports the ${unknown.kind} ${unknown.module}.${unknown.name}, but only the functions of ${WASI} are available; link it with all libraries that it needs`);
+    throw new LoadFailure(
+      `it imports the ${unknown.kind} ${unknown.module}.${unknown.name}, but only the functions of ${WASI} are available; link it with all libraries that it needs`,
+    );
   }
 
   call(request: Uint8Array, length: number): Answered {

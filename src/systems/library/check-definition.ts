@@ -7,40 +7,70 @@ import type { LibraryFeature, LibraryHost, LibraryNode, RaftLibrary } from './li
 import { ContractError } from './host/proposals.ts';
 
 const MEMBERS: { readonly [member in keyof Required<RaftLibrary>]: true } = {
-  name: true, start: true, features: true, isRepeatable: true, fixed: true, shortestElectionTimeoutUs: true, leaderWithinTimeouts: true,
+  name: true,
+  start: true,
+  features: true,
+  isRepeatable: true,
+  fixed: true,
+  shortestElectionTimeoutUs: true,
+  leaderWithinTimeouts: true,
 };
-const FIXED: { readonly [setting in keyof Required<RaftLibrary>['fixed']]-?: true } = { preVote: true, checkQuorum: true };
+const FIXED: { readonly [setting in keyof Required<RaftLibrary>['fixed']]-?: true } = {
+  preVote: true,
+  checkQuorum: true,
+};
 
 /** The method of a node that each feature needs. */
 const METHODS: { readonly [feature in LibraryFeature]: keyof LibraryNode | null } = {
-  reads: 'read', leases: 'read', campaign: 'campaign', transfer: 'transfer', snapshots: 'compact', membership: 'changeMembers',
-  'joint-changes': 'changeMembers', 'late-callbacks': null, 'resumed-leaders': null,
+  'reads': 'read',
+  'leases': 'read',
+  'campaign': 'campaign',
+  'transfer': 'transfer',
+  'snapshots': 'compact',
+  'membership': 'changeMembers',
+  'joint-changes': 'changeMembers',
+  'late-callbacks': null,
+  'resumed-leaders': null,
 };
 
 const OF_HOST: readonly (keyof LibraryHost)[] = [
-  'now', 'random', 'send', 'write', 'writeAndWait', 'apply', 'useMembers', 'confirmRead', 'wakeAt', 'note',
+  'now',
+  'random',
+  'send',
+  'write',
+  'writeAndWait',
+  'apply',
+  'useMembers',
+  'confirmRead',
+  'wakeAt',
+  'note',
 ];
 
 export function checkDefinition<Body>(library: RaftLibrary<Body>): void {
   refuseUnknown('member', Object.keys(library), Object.keys(MEMBERS));
   refuseUnknown('setting in `fixed`', Object.keys(library.fixed ?? {}), Object.keys(FIXED));
   refuseUnknown('feature', library.features ?? [], Object.keys(METHODS));
-  if (typeof library.start !== 'function') throw new ContractError('raftLibrary needs a function `start`, which creates a node');
+  if (typeof library.start !== 'function')
+    throw new ContractError('raftLibrary needs a function `start`, which creates a node');
 }
 
 function refuseUnknown(what: string, given: readonly string[], known: readonly string[]): void {
   const unknown = given.find((name) => !known.includes(name));
-  if (unknown !== undefined) throw new ContractError(`raftLibrary does not know the ${what} \`${unknown}\`; ${suggestion(unknown, known)}`);
+  if (unknown !== undefined)
+    throw new ContractError(`raftLibrary does not know the ${what} \`${unknown}\`; ${suggestion(unknown, known)}`);
 }
 
 /** Nodes can have more members than the host uses. */
 export function checkNode(node: unknown, features: readonly LibraryFeature[]): void {
-  if (typeof node !== 'object' || node === null) throw new ContractError(`\`start\` must return the node, but returned ${String(node)}`);
+  if (typeof node !== 'object' || node === null)
+    throw new ContractError(`\`start\` must return the node, but returned ${String(node)}`);
   const need = (method: keyof LibraryNode, reason = ''): void => {
     if (typeof Reflect.get(node, method) === 'function') return;
     const methods = membersOf(node).filter((name) => name !== method && typeof Reflect.get(node, name) === 'function');
     const [similar] = nearest(method, methods, 1);
-    throw new ContractError(`the node has no method \`${method}\`${reason}${similar === undefined ? '' : `, but \`${similar}\`; is it misspelt?`}`);
+    throw new ContractError(
+      `the node has no method \`${method}\`${reason}${similar === undefined ? '' : `, but \`${similar}\`; is it misspelt?`}`,
+    );
   };
   for (const method of ['status', 'receive', 'propose'] as const) need(method);
   if (Reflect.get(node, 'wake') === undefined) need('tick', ' and no method `wake`');
@@ -53,7 +83,10 @@ export function checkNode(node: unknown, features: readonly LibraryFeature[]): v
 /** The names of all members, also of those that the node's class and its superclasses define. */
 function membersOf(node: object): readonly string[] {
   const parent: unknown = Object.getPrototypeOf(node);
-  return [...Object.getOwnPropertyNames(node), ...(typeof parent !== 'object' || parent === null || parent === Object.prototype ? [] : membersOf(parent))];
+  return [
+    ...Object.getOwnPropertyNames(node),
+    ...(typeof parent !== 'object' || parent === null || parent === Object.prototype ? [] : membersOf(parent)),
+  ];
 }
 
 /** If the library has called a method that the host does not have, the error gets the name of a similar one. */

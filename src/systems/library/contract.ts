@@ -24,14 +24,26 @@ const TAKE_OVER: Meaning = { type: 'takeOver' };
 
 function meaningOf({ type, term, granted, matchIndex, snapshot }: HostedMessage): Meaning | null {
   switch (type) {
-    case 'requestVote': return VOTE_REQUEST;
-    case 'requestVoteReply': return granted ? { type: 'vote', term } : null;
-    case 'requestPreVoteReply': return granted ? null : PRE_VOTE_REFUSAL;
+    case 'requestVote':
+      return VOTE_REQUEST;
+    case 'requestVoteReply':
+      return granted ? { type: 'vote', term } : null;
+    case 'requestPreVoteReply':
+      return granted ? null : PRE_VOTE_REFUSAL;
     case 'appendEntriesReply':
-    case 'installSnapshotReply': return { type: 'acknowledgement', term, matchIndex: matchIndex < 0 ? null : matchIndex };
-    case 'installSnapshot': return snapshot === null ? null : { type: 'chunk', snapshot, offset: 0 };
-    case 'timeoutNow': return TAKE_OVER;
-    case 'appendEntries': case 'heartbeat': case 'heartbeatReply': case 'requestPreVote':
-    case 'readIndex': case 'readIndexReply': case 'other': return null;
+    case 'installSnapshotReply':
+      return { type: 'acknowledgement', term, matchIndex: matchIndex < 0 ? null : matchIndex };
+    case 'installSnapshot':
+      return snapshot === null ? null : { type: 'chunk', snapshot, offset: 0 };
+    case 'timeoutNow':
+      return TAKE_OVER;
+    case 'appendEntries':
+    case 'heartbeat':
+    case 'heartbeatReply':
+    case 'requestPreVote':
+    case 'readIndex':
+    case 'readIndexReply':
+    case 'other':
+      return null;
   }
 }

@@ -47,7 +47,15 @@ export interface RaftLibrary<Body = unknown> {
  * - `resumed-leaders`: a leader that restarts continues to lead in its term, without a new election.
  */
 export type LibraryFeature =
-  'reads' | 'leases' | 'campaign' | 'transfer' | 'snapshots' | 'membership' | 'joint-changes' | 'late-callbacks' | 'resumed-leaders';
+  | 'reads'
+  | 'leases'
+  | 'campaign'
+  | 'transfer'
+  | 'snapshots'
+  | 'membership'
+  | 'joint-changes'
+  | 'late-callbacks'
+  | 'resumed-leaders';
 
 /** The settings of a run that the library should use. */
 export interface LibrarySettings {
@@ -189,22 +197,41 @@ export interface MessageAbout {
 export type LibraryMessageType = (typeof MESSAGE_TYPES)[number];
 
 export const MESSAGE_TYPES = [
-  'appendEntries', 'appendEntriesReply', 'heartbeat', 'heartbeatReply', 'requestVote', 'requestVoteReply',
-  'requestPreVote', 'requestPreVoteReply', 'installSnapshot', 'installSnapshotReply', 'timeoutNow', 'readIndex',
-  'readIndexReply', 'other',
+  'appendEntries',
+  'appendEntriesReply',
+  'heartbeat',
+  'heartbeatReply',
+  'requestVote',
+  'requestVoteReply',
+  'requestPreVote',
+  'requestPreVoteReply',
+  'installSnapshot',
+  'installSnapshotReply',
+  'timeoutNow',
+  'readIndex',
+  'readIndexReply',
+  'other',
 ] as const;
 
 export type LibraryRecord =
   /** Replaces the previous state. `leads`: the node has won the election of this term. Absent: false. */
-  | { readonly type: 'state'; readonly term: number; readonly vote: NodeId | null; readonly commit: number; readonly leads?: boolean }
+  | {
+      readonly type: 'state';
+      readonly term: number;
+      readonly vote: NodeId | null;
+      readonly commit: number;
+      readonly leads?: boolean;
+    }
   /** If the log has entries at `index` or later, this one replaces them. */
   | {
-    readonly type: 'entry'; readonly index: number; readonly term: number;
-    /** What was given to `propose`. Null: an entry of the library itself. */
-    readonly data: string | null;
-    /** The data belongs to the library, for example a change of the members. The host only stores it. */
-    readonly isOwn?: boolean;
-  }
+      readonly type: 'entry';
+      readonly index: number;
+      readonly term: number;
+      /** What was given to `propose`. Null: an entry of the library itself. */
+      readonly data: string | null;
+      /** The data belongs to the library, for example a change of the members. The host only stores it. */
+      readonly isOwn?: boolean;
+    }
   /** Removes the entry at `from` and all later ones. */
   | { readonly type: 'truncate'; readonly from: number }
   /** Replaces the log up to `index`. Later entries remain if the log has this entry. */

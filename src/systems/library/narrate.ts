@@ -24,16 +24,24 @@ function joined([name, ...details]: Text): string {
 
 function tellEvent(event: NodeEvent<Hosted>): string {
   switch (event.type) {
-    case 'message': return addressed('receives', describe(event.message), `from node ${event.from}`);
-    case 'timer': return TIMERS[event.timer] ?? `has a ${event.timer} timeout`;
-    case 'request': return `receives request ${event.request} to ${tellCommand(event.command)}`;
-    case 'resumed': return event.signal.type === 'deferred' ? tellEvent(event.signal.event) : 'has a write on disk';
+    case 'message':
+      return addressed('receives', describe(event.message), `from node ${event.from}`);
+    case 'timer':
+      return TIMERS[event.timer] ?? `has a ${event.timer} timeout`;
+    case 'request':
+      return `receives request ${event.request} to ${tellCommand(event.command)}`;
+    case 'resumed':
+      return event.signal.type === 'deferred' ? tellEvent(event.signal.event) : 'has a write on disk';
   }
 }
 
 const TIMERS: { readonly [timer: string]: string } = {
-  tick: 'has a tick', wake: 'wakes up', election: 'is told to start an election', read: 'asks again about reads that are not confirmed',
-  transfer: 'has a leadership transfer timeout', change: 'gives up a change of the members',
+  tick: 'has a tick',
+  wake: 'wakes up',
+  election: 'is told to start an election',
+  read: 'asks again about reads that are not confirmed',
+  transfer: 'has a leadership transfer timeout',
+  change: 'gives up a change of the members',
 };
 
 /** "receives a vote from node 2 (term 3)" */
@@ -47,10 +55,17 @@ function inParentheses(details: readonly string[]): string {
 
 function tellEffect(effect: Effect<Hosted>): string | null {
   switch (effect.type) {
-    case 'send': return isHeartbeat(effect.message) ? null : addressed('sends', describe(effect.message), `to node ${effect.to}`);
-    case 'apply': return `applies entry ${effect.index} (${tellCommand(effect.command)})`;
-    case 'reply': return raftNarrator.effect(effect);
-    case 'persist': case 'resume': case 'setTimer': case 'cancelTimer': return null;
+    case 'send':
+      return isHeartbeat(effect.message) ? null : addressed('sends', describe(effect.message), `to node ${effect.to}`);
+    case 'apply':
+      return `applies entry ${effect.index} (${tellCommand(effect.command)})`;
+    case 'reply':
+      return raftNarrator.effect(effect);
+    case 'persist':
+    case 'resume':
+    case 'setTimer':
+    case 'cancelTimer':
+      return null;
   }
 }
 
@@ -59,10 +74,19 @@ function isHeartbeat({ type, entryCount }: HostedMessage): boolean {
 }
 
 const NAMES: { readonly [type in LibraryMessageType]: string } = {
-  appendEntries: 'an empty append', appendEntriesReply: 'a rejection', heartbeat: 'a heartbeat', heartbeatReply: 'a heartbeat reply',
-  requestVote: 'a vote request', requestVoteReply: 'a vote rejection', requestPreVote: 'a pre-vote request',
-  requestPreVoteReply: 'a pre-vote rejection', installSnapshot: 'a snapshot', installSnapshotReply: 'an answer about a snapshot',
-  timeoutNow: 'a request for an immediate election', readIndex: 'a request for a read index', readIndexReply: 'a read index',
+  appendEntries: 'an empty append',
+  appendEntriesReply: 'a rejection',
+  heartbeat: 'a heartbeat',
+  heartbeatReply: 'a heartbeat reply',
+  requestVote: 'a vote request',
+  requestVoteReply: 'a vote rejection',
+  requestPreVote: 'a pre-vote request',
+  requestPreVoteReply: 'a pre-vote rejection',
+  installSnapshot: 'a snapshot',
+  installSnapshotReply: 'an answer about a snapshot',
+  timeoutNow: 'a request for an immediate election',
+  readIndex: 'a request for a read index',
+  readIndexReply: 'a read index',
   other: 'a message',
 };
 
@@ -82,11 +106,16 @@ function tellRecord({ records }: HostedRecord): string {
 
 function tellChange(change: HostedChange): string {
   switch (change.type) {
-    case 'hardState': return `${tellVote(change.term, change.votedFor)}, committed up to index ${change.commit}`;
-    case 'append': return `entry ${change.index}: term ${change.entry.term}, ${tellCommand(change.entry.command)}`;
-    case 'truncate': return `log truncated from index ${change.fromIndex}`;
-    case 'snapshot': return `the snapshot up to index ${change.snapshot.index} of term ${change.snapshot.term}`;
-    case 'value': return `${change.key} = ${change.value}`;
+    case 'hardState':
+      return `${tellVote(change.term, change.votedFor)}, committed up to index ${change.commit}`;
+    case 'append':
+      return `entry ${change.index}: term ${change.entry.term}, ${tellCommand(change.entry.command)}`;
+    case 'truncate':
+      return `log truncated from index ${change.fromIndex}`;
+    case 'snapshot':
+      return `the snapshot up to index ${change.snapshot.index} of term ${change.snapshot.term}`;
+    case 'value':
+      return `${change.key} = ${change.value}`;
   }
 }
 
@@ -94,7 +123,16 @@ function tellVote(term: number, votedFor: NodeId | null): string {
   return `term ${term}, ${votedFor === null ? 'no vote' : `a vote for node ${votedFor}`}`;
 }
 
-function tellState({ role, currentTerm, votedFor, leader, log, commitIndex, lastApplied, lines }: HostedState): readonly string[] {
+function tellState({
+  role,
+  currentTerm,
+  votedFor,
+  leader,
+  log,
+  commitIndex,
+  lastApplied,
+  lines,
+}: HostedState): readonly string[] {
   return [
     `${role} of ${tellVote(currentTerm, votedFor)}, ${leader === null ? 'knows no leader' : `leader: node ${leader}`}`,
     `log: ${log.lastIndex < log.firstIndex ? 'empty' : `entries ${log.firstIndex} to ${log.lastIndex}`}`,

@@ -19,7 +19,7 @@ export function protocolOf(library: RaftLibrary): Protocol<Hosted> {
       const recovered = recover(context.recovered);
       if (!recovered.ok) return recovered;
       let proposals = runs.get(context.settings);
-      if (proposals === undefined) runs.set(context.settings, proposals = new Proposals());
+      if (proposals === undefined) runs.set(context.settings, (proposals = new Proposals()));
       const node = new HostedNode(library, context, recovered.disk, proposals);
       return { ok: true, state: node, effects: node.started() };
     },
@@ -30,7 +30,9 @@ export function protocolOf(library: RaftLibrary): Protocol<Hosted> {
         throw withRightWord(error);
       }
     },
-    release: (node) => { node.stop(); },
+    release: (node) => {
+      node.stop();
+    },
     bytes,
     isBulk: ({ type }) => type === 'installSnapshot',
     fingerprint,

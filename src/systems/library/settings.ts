@@ -12,7 +12,8 @@ const LONG_TIMEOUT_US = 4_000_000;
 
 /** Changes drawn settings to the closest ones that the library can use. */
 export function fitSettings(
-  settings: RaftSettings, { features = [], fixed = {}, shortestElectionTimeoutUs = 0 }: Omit<RaftLibrary, 'start'>,
+  settings: RaftSettings,
+  { features = [], fixed = {}, shortestElectionTimeoutUs = 0 }: Omit<RaftLibrary, 'start'>,
 ): RaftSettings {
   const drawnTickUs = Math.ceil(settings.electionTimeoutMinUs / ELECTION_TICKS);
   const tickUs = Math.max(drawnTickUs, Math.ceil(shortestElectionTimeoutUs / ELECTION_TICKS));
@@ -21,11 +22,16 @@ export function fitSettings(
   const leaseReads = fitted.leaseReads && fitted.checkQuorum && features.includes('leases');
   const canChange = hasMembership(features);
   return {
-    ...fitted, electionTimeoutMinUs, electionTimeoutMaxUs: 2 * electionTimeoutMinUs,
+    ...fitted,
+    electionTimeoutMinUs,
+    electionTimeoutMaxUs: 2 * electionTimeoutMinUs,
     heartbeatUs: tickUs * Math.max(1, Math.min(ELECTION_TICKS - 1, Math.round(settings.heartbeatUs / drawnTickUs))),
-    noOp: true, snapshotEntries: features.includes('snapshots') ? settings.snapshotEntries : 0,
-    leaseReads, maxClockDriftPpm: leaseReads ? settings.maxClockDriftPpm : null,
-    voters: canChange ? settings.voters : null, learners: canChange ? settings.learners : [],
+    noOp: true,
+    snapshotEntries: features.includes('snapshots') ? settings.snapshotEntries : 0,
+    leaseReads,
+    maxClockDriftPpm: leaseReads ? settings.maxClockDriftPpm : null,
+    voters: canChange ? settings.voters : null,
+    learners: canChange ? settings.learners : [],
   };
 }
 
@@ -38,19 +44,31 @@ export function librarySettings(settings: RaftSettings): LibrarySettings {
   const { electionTimeoutMinUs, heartbeatUs, preVote, checkQuorum, leaseReads, maxInFlight, maxBatchBytes } = settings;
   const tickUs = Math.max(1, Math.floor(electionTimeoutMinUs / ELECTION_TICKS));
   return {
-    tickUs, electionTicks: ELECTION_TICKS, heartbeatTicks: Math.max(1, Math.min(ELECTION_TICKS - 1, Math.round(heartbeatUs / tickUs))),
-    preVote, checkQuorum, leaseReads, maxInFlight, maxBatchBytes,
+    tickUs,
+    electionTicks: ELECTION_TICKS,
+    heartbeatTicks: Math.max(1, Math.min(ELECTION_TICKS - 1, Math.round(heartbeatUs / tickUs))),
+    preVote,
+    checkQuorum,
+    leaseReads,
+    maxInFlight,
+    maxBatchBytes,
   };
 }
 
 /** A library reacts at its ticks, so everything can take a tick longer. */
-export function libraryTiming(settings: RaftSettings, { leaderWithinTimeouts = 0 }: Pick<RaftLibrary, 'leaderWithinTimeouts'>): Timing {
+export function libraryTiming(
+  settings: RaftSettings,
+  { leaderWithinTimeouts = 0 }: Pick<RaftLibrary, 'leaderWithinTimeouts'>,
+): Timing {
   const { tickUs, electionTicks, heartbeatTicks, preVote, checkQuorum } = librarySettings(settings);
   return {
     heartbeatUs: heartbeatTicks * tickUs,
-    electionTimeoutMinUs: (electionTicks - 1) * tickUs, electionTimeoutMaxUs: (2 * electionTicks + 1) * tickUs,
-    preVote, checkQuorum,
-    ...(leaderWithinTimeouts === 0 || electionTicks * tickUs < LONG_TIMEOUT_US ? {}
+    electionTimeoutMinUs: (electionTicks - 1) * tickUs,
+    electionTimeoutMaxUs: (2 * electionTicks + 1) * tickUs,
+    preVote,
+    checkQuorum,
+    ...(leaderWithinTimeouts === 0 || electionTicks * tickUs < LONG_TIMEOUT_US
+      ? {}
       : { leaderWithinUs: leaderWithinTimeouts * electionTicks * tickUs }),
   };
 }

@@ -35,14 +35,16 @@ export function libraryProfiles(definition: Definition): readonly Profile<Hosted
   const { features = [], leaderWithinTimeouts = 0 } = definition;
   const isPossible = (name: string): boolean => !WITHOUT.includes(name) && (NEEDS[name]?.(features) ?? true);
   const promised = leaderWithinTimeouts === 0 ? [] : INTERRUPTIONS;
-  return raftProfiles.filter(({ name }) => isPossible(name)).map(({ features: _features, ...profile }) => {
-    const { mix, swarm } = profile;
-    return {
-      ...profile,
-      ...(mix === undefined ? {} : { mix: [...mix.filter(isPossible), ...promised] }),
-      ...(swarm === undefined ? {} : { swarm: limited(swarm, definition) }),
-    };
-  });
+  return raftProfiles
+    .filter(({ name }) => isPossible(name))
+    .map(({ features: _features, ...profile }) => {
+      const { mix, swarm } = profile;
+      return {
+        ...profile,
+        ...(mix === undefined ? {} : { mix: [...mix.filter(isPossible), ...promised] }),
+        ...(swarm === undefined ? {} : { swarm: limited(swarm, definition) }),
+      };
+    });
 }
 
 export function librarySwarm(definition: Definition): SystemSwarm<Hosted> {
@@ -54,13 +56,21 @@ function limited(swarm: Swarm, definition: Definition): Swarm {
   const does = operatorOf(definition);
   return {
     ...swarm,
-    ...(hasMembership(definition.features ?? []) ? {} : { nodes: (_stream, size) => Array.from({ length: size }, (_, i) => i + 1) }),
-    ...(swarm.settings === undefined ? {} : {
-      settings: (stream, pace, nodes, size) => fitted(swarm.settings?.(stream, pace, nodes, size) ?? null, definition),
-    }),
-    ...(swarm.mix === undefined ? {} : {
-      mix: (stream, nodes, size, settings) => limitMix(swarm.mix?.(stream, nodes, size, settings) ?? null, nodes, settings, definition),
-    }),
+    ...(hasMembership(definition.features ?? [])
+      ? {}
+      : { nodes: (_stream, size) => Array.from({ length: size }, (_, i) => i + 1) }),
+    ...(swarm.settings === undefined
+      ? {}
+      : {
+          settings: (stream, pace, nodes, size) =>
+            fitted(swarm.settings?.(stream, pace, nodes, size) ?? null, definition),
+        }),
+    ...(swarm.mix === undefined
+      ? {}
+      : {
+          mix: (stream, nodes, size, settings) =>
+            limitMix(swarm.mix?.(stream, nodes, size, settings) ?? null, nodes, settings, definition),
+        }),
     ...(does.length > 0 ? {} : { operator: () => null }),
   };
 }
@@ -73,7 +83,8 @@ function fitted(drawn: Json, definition: Definition): Json {
 /** What an operator can do with the library. */
 function operatorOf({ features = [] }: Definition): readonly string[] {
   return [
-    ...(features.includes('transfer') ? ['transfer'] : []), ...(features.includes('snapshots') ? ['snapshot'] : []),
+    ...(features.includes('transfer') ? ['transfer'] : []),
+    ...(features.includes('snapshots') ? ['snapshot'] : []),
     ...(hasMembership(features) ? ['add-learner', 'promote-learner', 'add-voter', 'remove-voter'] : []),
     ...(features.includes('joint-changes') ? ['replace-voter', 'change-voters'] : []),
   ];
@@ -98,7 +109,9 @@ function limitMix(mix: Json, nodes: readonly number[], { leaseReads }: RaftSetti
   const ways = leaseReads ? ['log', 'lease'] : ['log', 'readIndex', 'follower'];
   const possible = reads.filter((way) => way === 'log' || (canRead && ways.some((each) => each === way)));
   return {
-    ...drawn, sessions: false, reads: possible.length === 0 ? ['log'] : possible,
+    ...drawn,
+    sessions: false,
+    reads: possible.length === 0 ? ['log'] : possible,
     operator: limitOperator(drawn['operator'], nodes, definition),
   };
 }

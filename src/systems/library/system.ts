@@ -22,7 +22,11 @@ export function raftLibrary<Body>(library: RaftLibrary<Body>): System {
     name: library.name,
     isRepeatable: library.isRepeatable ?? true,
     protocol: protocolOf(library),
-    contract: { ...libraryContract, showsReadIndexes: canRead(features), resumesLeadership: features.includes('resumed-leaders') },
+    contract: {
+      ...libraryContract,
+      showsReadIndexes: canRead(features),
+      resumesLeadership: features.includes('resumed-leaders'),
+    },
     timing: (settings) => libraryTiming(settings, library),
     logged: ({ lines }) => lines,
     canReach: (goal) => canReach(goal, library),
@@ -35,8 +39,13 @@ export function raftLibrary<Body>(library: RaftLibrary<Body>): System {
     parseCommand,
     parseOperation,
     checkPlan,
-    parseJournal: (records) => (records.length === 0 ? { ok: true, value: [] }
-      : { ok: false, problems: [{ path: '', problem: 'must be empty: a library writes its journal itself', value: records }] }),
+    parseJournal: (records) =>
+      records.length === 0
+        ? { ok: true, value: [] }
+        : {
+            ok: false,
+            problems: [{ path: '', problem: 'must be empty: a library writes its journal itself', value: records }],
+          },
     swarm: librarySwarm(library),
     profiles: libraryProfiles(library),
     simplifications: raftSimplifications,

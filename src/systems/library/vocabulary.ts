@@ -58,7 +58,13 @@ export interface HostedRecord {
 
 /** The names are those of `RecordView`, so checkers need no translation. */
 export type HostedChange =
-  | { readonly type: 'hardState'; readonly term: number; readonly votedFor: NodeId | null; readonly commit: number; readonly leads: boolean }
+  | {
+      readonly type: 'hardState';
+      readonly term: number;
+      readonly votedFor: NodeId | null;
+      readonly commit: number;
+      readonly leads: boolean;
+    }
   | { readonly type: 'append'; readonly index: number; readonly entry: HostedEntry }
   | { readonly type: 'truncate'; readonly fromIndex: number }
   | { readonly type: 'snapshot'; readonly snapshot: LibrarySnapshot }

@@ -5,7 +5,11 @@ import { raftWorkload } from '../../consensus/clients/workload.ts';
 import type { Parsed } from '../../system-interface/system.ts';
 import type { LibraryFeature } from './library.ts';
 
-export function libraryWorkload(mix: unknown, settings: RaftSettings | undefined, features: readonly LibraryFeature[]): Parsed<Workload> {
+export function libraryWorkload(
+  mix: unknown,
+  settings: RaftSettings | undefined,
+  features: readonly LibraryFeature[],
+): Parsed<Workload> {
   const parsed = raftWorkload(mix, settings);
   if (!parsed.ok || canRead(features)) return parsed;
   return { ok: true, value: { ...parsed.value, probes: PROBES, reads: () => [] } };
@@ -16,4 +20,7 @@ export function canRead(features: readonly LibraryFeature[]): boolean {
   return features.includes('reads') || features.includes('leases');
 }
 
-const PROBES = [{ type: 'get', key: 'probe' }, { type: 'put', key: 'probe', value: 'alive' }] as const;
+const PROBES = [
+  { type: 'get', key: 'probe' },
+  { type: 'put', key: 'probe', value: 'alive' },
+] as const;

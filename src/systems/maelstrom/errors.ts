@@ -21,11 +21,11 @@ export const ERRORS = {
 } as const satisfies Readonly<Record<string, ErrorType>>;
 export type ErrorName = keyof typeof ERRORS;
 
-const NAMES: ReadonlyMap<number, string> = new Map(
-  Object.entries(ERRORS).map(([name, { code }]) => [code, name]),
-);
+const NAMES: ReadonlyMap<number, string> = new Map(Object.entries(ERRORS).map(([name, { code }]) => [code, name]));
 const DEFINITE: ReadonlySet<number> = new Set(
-  Object.values(ERRORS).filter(({ isDefinite }) => isDefinite).map(({ code }) => code),
+  Object.values(ERRORS)
+    .filter(({ isDefinite }) => isDefinite)
+    .map(({ code }) => code),
 );
 
 /** Null for codes that the protocol does not define. Those from 1000 belong to the user's program. */

@@ -20,7 +20,9 @@ const settings = z.strictObject({
 });
 
 const json: z.ZodType<Json> = z.json();
-const body: z.ZodType<JsonObject> = z.record(z.string(), json).refine(({ type }) => typeof type === 'string', 'must have a type');
+const body: z.ZodType<JsonObject> = z
+  .record(z.string(), json)
+  .refine(({ type }) => typeof type === 'string', 'must have a type');
 const command = z.strictObject({ client: z.int().min(0), body });
 
 const MOST_KEYS = 100;

@@ -9,14 +9,19 @@ import type { Maelstrom } from './vocabulary.ts';
 export function protocolOf(program: Program): Protocol<Maelstrom> {
   return {
     boot(context) {
-      const state = context.id === context.settings.services ? new ServiceNode(context) : new ProgramNode(program, context);
+      const state =
+        context.id === context.settings.services ? new ServiceNode(context) : new ProgramNode(program, context);
       return { ok: true, state, effects: state.started() };
     },
     step: (state, event) => state.step(event),
-    release: (state) => { state.stop(); },
+    release: (state) => {
+      state.stop();
+    },
     unwritten: (state) => state.unwritten,
     bytes: ({ text }) => text.length,
-    fingerprint: ({ text }, sink) => { sink.word(hashText(text)); },
+    fingerprint: ({ text }, sink) => {
+      sink.word(hashText(text));
+    },
     fingerprintRecord(record, sink) {
       sink.word(hashText(record.type));
       if (record.type !== 'write') return;

@@ -42,31 +42,45 @@ export const maelstromSwarm: SystemSwarm<Maelstrom> = {
   settings: (_stream, _pace, nodes, size) => ({ ...settingsOf(DEFAULT_WORKLOAD, serviceOf(nodes, size)) }),
   mix: (stream) => ({ readPpm: stream.pick([200_000, 500_000]), keys: stream.pick([1, 2, 3]) }),
   workload: (stream, usual): WorkloadSettings => ({
-    ...usual, clients: NODES, loop: 'closed', pace: paceOf(NODES, DEFAULT_RATE), timeoutUs: stream.pick(TIMEOUTS_US), attempts: MOST_ATTEMPTS, retryUnknown: false,
+    ...usual,
+    clients: NODES,
+    loop: 'closed',
+    pace: paceOf(NODES, DEFAULT_RATE),
+    timeoutUs: stream.pick(TIMEOUTS_US),
+    attempts: MOST_ATTEMPTS,
+    retryUnknown: false,
     attemptsPerNode: 1000,
   }),
   reactionUs: () => REACTION_US,
   recoveryUs: ({ recoveryUs }) => recoveryUs + ANSWERS_US,
   faults: ({ nemesis }) => nemesis.flatMap((name) => KINDS[name]),
   /** Nodes crash around a write or an answer, and restart soon. */
-  attacks: (stream) => Array.from({ length: 1 + stream.below(stream.pick([4, 20])) }, (): Fault => {
-    const point = stream.pick(['write', 'answer', 'send', 'seldom', 'seldom', 'seldom']);
-    const side = stream.pick<Side>(point === 'write' ? ['before', 'after', 'durable'] : ['before', 'after']);
-    const downUs = 1 + stream.below(REACTION_US / stream.pick([1, 10, 100]));
-    return { type: 'crash', node: 'subject', downUs, when: { point, nth: 1 + stream.below(stream.pick([10, 100])), side } };
-  }),
+  attacks: (stream) =>
+    Array.from({ length: 1 + stream.below(stream.pick([4, 20])) }, (): Fault => {
+      const point = stream.pick(['write', 'answer', 'send', 'seldom', 'seldom', 'seldom']);
+      const side = stream.pick<Side>(point === 'write' ? ['before', 'after', 'durable'] : ['before', 'after']);
+      const downUs = 1 + stream.below(REACTION_US / stream.pick([1, 10, 100]));
+      return {
+        type: 'crash',
+        node: 'subject',
+        downUs,
+        when: { point, nth: 1 + stream.below(stream.pick([10, 100])), side },
+      };
+    }),
 };
 
-export const maelstromProfiles: readonly Profile<Maelstrom>[] =
-  [DEFAULT_WORKLOAD, ...WORKLOAD_NAMES.filter((name) => name !== DEFAULT_WORKLOAD)].map((name) => ({
-    name,
-    description: WORKLOADS[name].description,
-    sizes: [NODES],
-    faults: [],
-    chaos: [RUN_S, RUN_S],
-    alwaysLong: true,
-    swarm: { settings: (_stream, _pace, nodes, size) => ({ ...settingsOf(name, serviceOf(nodes, size)) }) },
-  }));
+export const maelstromProfiles: readonly Profile<Maelstrom>[] = [
+  DEFAULT_WORKLOAD,
+  ...WORKLOAD_NAMES.filter((name) => name !== DEFAULT_WORKLOAD),
+].map((name) => ({
+  name,
+  description: WORKLOADS[name].description,
+  sizes: [NODES],
+  faults: [],
+  chaos: [RUN_S, RUN_S],
+  alwaysLong: true,
+  swarm: { settings: (_stream, _pace, nodes, size) => ({ ...settingsOf(name, serviceOf(nodes, size)) }) },
+}));
 
 /** The services run on an additional node. */
 function serviceOf(nodes: readonly NodeId[], size: number): NodeId | null {
@@ -75,7 +89,15 @@ function serviceOf(nodes: readonly NodeId[], size: number): NodeId | null {
 
 function settingsOf(workload: WorkloadName, services: NodeId | null): MaelstromSettings {
   const recoveryUs = CONVERGING.includes(workload) ? RECOVERY_US : 0;
-  return { workloadName: workload, services, nemesis: [], topology: 'grid', consistency: 'strict-serializable', availability: 0, recoveryUs };
+  return {
+    workloadName: workload,
+    services,
+    nemesis: [],
+    topology: 'grid',
+    consistency: 'strict-serializable',
+    availability: 0,
+    recoveryUs,
+  };
 }
 
 /** The time between two requests of a client, so that all of them together send so many per second. */

@@ -25,7 +25,11 @@ const points: { readonly [name: string]: Point } = {
   answer: { effect: 'reply', matches: isOfProgram },
   send: { effect: 'send', matches: isOfProgram },
   // For example when a Raft votes.
-  seldom: { effect: 'send', matches: (effect: Effect<Maelstrom>, state) => effect.type === 'send' && state instanceof ProgramNode && state.sendsSeldom(effect.message) },
+  seldom: {
+    effect: 'send',
+    matches: (effect: Effect<Maelstrom>, state) =>
+      effect.type === 'send' && state instanceof ProgramNode && state.sendsSeldom(effect.message),
+  },
 };
 
 export function maelstromSystem({ program, isRepeatable }: MaelstromProgram): System {
@@ -47,8 +51,13 @@ export function maelstromSystem({ program, isRepeatable }: MaelstromProgram): Sy
     parseSettings,
     parseCommand,
     parseOperation,
-    parseJournal: (records) => (records.length === 0 ? { ok: true, value: [] }
-      : { ok: false, problems: [{ path: '', problem: 'must be empty: a program writes its files itself', value: records }] }),
+    parseJournal: (records) =>
+      records.length === 0
+        ? { ok: true, value: [] }
+        : {
+            ok: false,
+            problems: [{ path: '', problem: 'must be empty: a program writes its files itself', value: records }],
+          },
     inspect: inspectMaelstrom,
     swarm: maelstromSwarm,
     profiles: maelstromProfiles,

@@ -16,18 +16,22 @@ import type { Value } from '../../consensus/log/value.ts';
 /** See `System.corrupt`. */
 export function corruptRecord(record: JournalRecord, ordinal: number): JournalRecord | null {
   switch (record.type) {
-    case 'hardState': return record.votedFor === null ? null : { ...record, votedFor: null };
+    case 'hardState':
+      return record.votedFor === null ? null : { ...record, votedFor: null };
     case 'append': {
       const entry = otherEntry(record.entry, ordinal);
       return entry === null ? null : { ...record, entry };
     }
-    case 'truncate': return null;
+    case 'truncate':
+      return null;
     case 'snapshot': {
       const snapshot = otherSnapshot(record.snapshot);
       return snapshot === null ? null : { ...record, snapshot };
     }
-    case 'checkpoint': return otherCheckpoint(record, ordinal);
-    default: return unreachable(record);
+    case 'checkpoint':
+      return otherCheckpoint(record, ordinal);
+    default:
+      return unreachable(record);
   }
 }
 

@@ -7,7 +7,12 @@ import type { NodeId } from '../../protocol.ts';
 import { tellCommand, tellPieces } from '../../consensus/describe/narrate-words.ts';
 import type { Entry } from '../../consensus/log/entry.ts';
 import type {
-  AppendEntries, AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, Message, RequestPreVote,
+  AppendEntries,
+  AppendEntriesReply,
+  InstallSnapshot,
+  InstallSnapshotReply,
+  Message,
+  RequestPreVote,
   RequestVote,
 } from './node/messages.ts';
 
@@ -24,7 +29,8 @@ export function tellMessage(message: Message): string {
  * described when the node appends the entries.
  */
 export function tellReceived(from: NodeId, message: Message): string {
-  const [name, ...details] = message.type === 'appendEntries' ? describeAppendEntries(message, false) : describe(message);
+  const [name, ...details] =
+    message.type === 'appendEntries' ? describeAppendEntries(message, false) : describe(message);
   return `receives ${name} from node ${from}${inBrackets(details)}`;
 }
 
@@ -47,20 +53,36 @@ function inBrackets(details: readonly string[]): string {
 function describe(message: Message): MessageText {
   switch (message.type) {
     case 'requestVote':
-      return ['a vote request', `term ${message.term}`, tellLogEnd(message), ...(message.transfer ? ['leadership transfer'] : [])];
-    case 'requestVoteReply': return [message.voteGranted ? 'a vote' : 'a vote rejection', `term ${message.term}`];
-    case 'requestPreVote': return ['a pre-vote request', `for term ${message.term}`, tellLogEnd(message)];
+      return [
+        'a vote request',
+        `term ${message.term}`,
+        tellLogEnd(message),
+        ...(message.transfer ? ['leadership transfer'] : []),
+      ];
+    case 'requestVoteReply':
+      return [message.voteGranted ? 'a vote' : 'a vote rejection', `term ${message.term}`];
+    case 'requestPreVote':
+      return ['a pre-vote request', `for term ${message.term}`, tellLogEnd(message)];
     case 'requestPreVoteReply':
-      return message.preVoteGranted ? ['a pre-vote', `for term ${message.forTerm}`]
+      return message.preVoteGranted
+        ? ['a pre-vote', `for term ${message.forTerm}`]
         : ['a pre-vote rejection', `for term ${message.forTerm}`, `its own term is ${message.term}`];
-    case 'appendEntries': return describeAppendEntries(message, true);
-    case 'appendEntriesReply': return describeAppendEntriesReply(message);
-    case 'installSnapshot': return describeInstallSnapshot(message);
-    case 'installSnapshotReply': return describeInstallSnapshotReply(message);
-    case 'timeoutNow': return ['a request for an immediate election', `term ${message.term}`];
-    case 'readIndex': return ['a request for a read index'];
-    case 'readIndexReply': return [`read index ${message.readIndex}`];
-    default: return unreachable(message);
+    case 'appendEntries':
+      return describeAppendEntries(message, true);
+    case 'appendEntriesReply':
+      return describeAppendEntriesReply(message);
+    case 'installSnapshot':
+      return describeInstallSnapshot(message);
+    case 'installSnapshotReply':
+      return describeInstallSnapshotReply(message);
+    case 'timeoutNow':
+      return ['a request for an immediate election', `term ${message.term}`];
+    case 'readIndex':
+      return ['a request for a read index'];
+    case 'readIndexReply':
+      return [`read index ${message.readIndex}`];
+    default:
+      return unreachable(message);
   }
 }
 
@@ -75,7 +97,13 @@ function describeAppendEntries(request: AppendEntries, withCommands: boolean): M
   if (entries.length === 0) return ['a heartbeat', `term ${term}`, ...commit];
   const after = prevLogIndex === 0 ? [] : [`after index ${prevLogIndex} of term ${prevLogTerm}`];
   const sent = entries.at(-1)?.term === term ? [] : [`sent in term ${term}`];
-  return [tellIndexes(prevLogIndex + 1, entries.length), ...tellContents(entries, withCommands), ...after, ...commit, ...sent];
+  return [
+    tellIndexes(prevLogIndex + 1, entries.length),
+    ...tellContents(entries, withCommands),
+    ...after,
+    ...commit,
+    ...sent,
+  ];
 }
 
 function tellIndexes(first: number, count: number): string {

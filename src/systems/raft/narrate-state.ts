@@ -8,7 +8,8 @@ import type { PendingRead, Progress, RaftState } from './node/state.ts';
 
 export function tellState(state: RaftState): readonly string[] {
   const { role, currentTerm, votedFor, leader, commitIndex, lastApplied, votesGranted } = state;
-  const vote = votedFor === null ? 'has not voted' : `voted for ${votedFor === state.id ? 'itself' : `node ${votedFor}`}`;
+  const vote =
+    votedFor === null ? 'has not voted' : `voted for ${votedFor === state.id ? 'itself' : `node ${votedFor}`}`;
   const led = leader === null || leader === state.id ? '' : ` (leader: node ${leader})`;
   const lines = [
     `${role} of term ${currentTerm}${led}, ${vote}`,
@@ -71,15 +72,19 @@ function tellSessions({ machine }: RaftState): readonly string[] {
     if (piece.type !== 'session') return [];
     const { session, lastActiveUs, replies } = piece;
     const answered = replies.map(({ sequence }) => sequence);
-    return [`session ${session}: last active at ${lastActiveUs} us of log time, remembers ${listOf('answer', answered)}`];
+    return [
+      `session ${session}: last active at ${lastActiveUs} us of log time, remembers ${listOf('answer', answered)}`,
+    ];
   });
 }
 
 function tellProgress({ id, nextIndex, matchIndex, mode, transmission }: Progress): string {
   if (transmission === null) return `node ${id}: matchIndex ${matchIndex}, nextIndex ${nextIndex} (${mode})`;
   const { snapshot, received } = transmission;
-  return `node ${id}: matchIndex ${matchIndex}, is receiving ${tellSnapshot(snapshot)} (${received} of `
-    + `${tellPieces(snapshot.pieceCount)} so far)`;
+  return (
+    `node ${id}: matchIndex ${matchIndex}, is receiving ${tellSnapshot(snapshot)} (${received} of ` +
+    `${tellPieces(snapshot.pieceCount)} so far)`
+  );
 }
 
 function tellLeadership(state: RaftState): readonly string[] {
@@ -90,7 +95,10 @@ function tellLeadership(state: RaftState): readonly string[] {
     lines.push(`is transferring leadership to node ${transfer.target} (${asked})`);
   }
   if (role === 'leader' && settings.leaseReads) {
-    const answered = quorumAnsweredUs === null ? 'no majority has answered yet' : `last answer of a majority ${nowUs - quorumAnsweredUs} us ago`;
+    const answered =
+      quorumAnsweredUs === null
+        ? 'no majority has answered yet'
+        : `last answer of a majority ${nowUs - quorumAnsweredUs} us ago`;
     lines.push(`lease: ${leaseForfeited ? 'given up' : answered}`);
   }
   return lines;
@@ -99,15 +107,22 @@ function tellLeadership(state: RaftState): readonly string[] {
 function tellReads(state: RaftState): readonly string[] {
   return [
     ...state.pendingReads.map((read) => tellPendingRead(state, read)),
-    ...state.askedReads.map(({ request, read }) => `request ${request} to read ${read.key} is waiting for a read index`),
+    ...state.askedReads.map(
+      ({ request, read }) => `request ${request} to read ${read.key} is waiting for a read index`,
+    ),
   ];
 }
 
 function tellPendingRead(state: RaftState, { asker, readIndex, round }: PendingRead): string {
   const needs: string[] = [];
   if (readIndex === null) needs.push(`an entry of term ${state.currentTerm} is committed`);
-  if (round > state.answeredRound) needs.push(`a majority has answered round ${round} (so far: ${state.answeredRound})`);
-  if (asker.type === 'client' && readIndex !== null && readIndex > state.lastApplied) needs.push(`index ${readIndex} is applied`);
-  const who = asker.type === 'client' ? `request ${asker.request} to read ${asker.read.key}` : `node ${asker.node}'s request for a read index`;
+  if (round > state.answeredRound)
+    needs.push(`a majority has answered round ${round} (so far: ${state.answeredRound})`);
+  if (asker.type === 'client' && readIndex !== null && readIndex > state.lastApplied)
+    needs.push(`index ${readIndex} is applied`);
+  const who =
+    asker.type === 'client'
+      ? `request ${asker.request} to read ${asker.read.key}`
+      : `node ${asker.node}'s request for a read index`;
   return `${who} is waiting until ${needs.length === 0 ? 'this step ends' : needs.join(' and until ')}`;
 }

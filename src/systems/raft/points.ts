@@ -19,24 +19,44 @@ function point<E extends RaftEffect>(effect: E['type'], matches: (effect: E, sta
 export const raftPoints = {
   /** A node stores its vote for another node. */
   'grants-vote': point<Persist>('persist', ({ delta }, { id }) =>
-    delta.some((record) => record.type === 'hardState' && record.votedFor !== null && record.votedFor !== id)),
+    delta.some((record) => record.type === 'hardState' && record.votedFor !== null && record.votedFor !== id),
+  ),
   /** A candidate stores its new term and its own vote. */
-  'becomes-candidate': point<Persist>('persist', ({ delta }, state) => state.role === 'candidate'
-    && delta.some((record) => record.type === 'hardState' && record.term === state.currentTerm)),
+  'becomes-candidate': point<Persist>(
+    'persist',
+    ({ delta }, state) =>
+      state.role === 'candidate' &&
+      delta.some((record) => record.type === 'hardState' && record.term === state.currentTerm),
+  ),
   /** The last effect of an election, before the leader's first append. */
-  'becomes-leader': point<RaftEffect & { readonly type: 'cancelTimer' }>('cancelTimer', (effect, state) =>
-    effect.timer === 'election' && state.role === 'leader'),
-  'leader-appends': point<Persist>('persist', ({ delta }, state) =>
-    state.role === 'leader' && delta.some((record) => record.type === 'append')),
-  'follower-appends': point<Persist>('persist', ({ delta }, state) =>
-    state.role !== 'leader' && delta.some((record) => record.type === 'append')),
+  'becomes-leader': point<RaftEffect & { readonly type: 'cancelTimer' }>(
+    'cancelTimer',
+    (effect, state) => effect.timer === 'election' && state.role === 'leader',
+  ),
+  'leader-appends': point<Persist>(
+    'persist',
+    ({ delta }, state) => state.role === 'leader' && delta.some((record) => record.type === 'append'),
+  ),
+  'follower-appends': point<Persist>(
+    'persist',
+    ({ delta }, state) => state.role !== 'leader' && delta.some((record) => record.type === 'append'),
+  ),
   'truncates': point<Persist>('persist', ({ delta }) => delta.some((record) => record.type === 'truncate')),
   'sends-entries': point<Send>('send', ({ message }) => message.type === 'appendEntries' && message.entries.length > 0),
   /** A leader sends entries of earlier terms, and none of its own term: Raft Fig. 8 (c). */
-  'resends-older-entry': point<Send>('send', ({ message }) => message.type === 'appendEntries'
-    && message.entries.length > 0 && message.entries.every(({ term }) => term < message.term)),
-  'changes-membership': point<Persist>('persist', ({ delta }, state) => state.role === 'leader'
-    && delta.some((record) => record.type === 'append' && record.entry.command?.type === 'configuration')),
+  'resends-older-entry': point<Send>(
+    'send',
+    ({ message }) =>
+      message.type === 'appendEntries' &&
+      message.entries.length > 0 &&
+      message.entries.every(({ term }) => term < message.term),
+  ),
+  'changes-membership': point<Persist>(
+    'persist',
+    ({ delta }, state) =>
+      state.role === 'leader' &&
+      delta.some((record) => record.type === 'append' && record.entry.command?.type === 'configuration'),
+  ),
   /** A node writes a snapshot that it has taken or received. It trims its log later, or in the same write. */
   'writes-snapshot': point<Persist>('persist', ({ delta }) => delta.some((record) => record.type === 'snapshot')),
   'trims-log': point<Persist>('persist', ({ delta }) => delta.some((record) => record.type === 'checkpoint')),
@@ -46,5 +66,8 @@ export const raftPoints = {
   'acknowledges': point<Send>('send', ({ message }) => message.type === 'appendEntriesReply' && message.success),
   /** A node writes anything. One step can write several times. */
   'writes': point<Persist>('persist', ({ delta }) => delta.length > 0),
-  'leader-commits': point<RaftEffect & { readonly type: 'apply' }>('apply', (_effect, state) => state.role === 'leader'),
+  'leader-commits': point<RaftEffect & { readonly type: 'apply' }>(
+    'apply',
+    (_effect, state) => state.role === 'leader',
+  ),
 } as const;

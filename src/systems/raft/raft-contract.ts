@@ -34,23 +34,35 @@ function meaningOf(message: Message): Meaning | null {
       const { term, matchIndex } = message;
       return { type: 'acknowledgement', term, matchIndex: matchIndex > 0 ? matchIndex : null };
     }
-    case 'requestVote': return VOTE_REQUEST;
-    case 'requestVoteReply': return message.voteGranted ? { type: 'vote', term: message.term } : null;
-    case 'requestPreVoteReply': return message.preVoteGranted ? null : PRE_VOTE_REFUSAL;
-    case 'installSnapshot': return { type: 'chunk', snapshot: message.header, offset: message.offset };
-    case 'timeoutNow': return TAKE_OVER;
+    case 'requestVote':
+      return VOTE_REQUEST;
+    case 'requestVoteReply':
+      return message.voteGranted ? { type: 'vote', term: message.term } : null;
+    case 'requestPreVoteReply':
+      return message.preVoteGranted ? null : PRE_VOTE_REFUSAL;
+    case 'installSnapshot':
+      return { type: 'chunk', snapshot: message.header, offset: message.offset };
+    case 'timeoutNow':
+      return TAKE_OVER;
     case 'appendEntries':
     case 'requestPreVote':
     case 'readIndex':
-    case 'readIndexReply': return null;
-    default: return unreachable(message);
+    case 'readIndexReply':
+      return null;
+    default:
+      return unreachable(message);
   }
 }
 
 function requestOf(command: Raft['command']): RequestView {
   if (command === null) return viaLog('operation', null, null);
   switch (command.type) {
-    case 'get': case 'put': case 'append': case 'delete': case 'compareAndSet': return viaLog('operation', callOf(command), null);
+    case 'get':
+    case 'put':
+    case 'append':
+    case 'delete':
+    case 'compareAndSet':
+      return viaLog('operation', callOf(command), null);
     case 'inSession': {
       const { session, sequence, operation } = command;
       return { kind: 'operation', way: 'log', session, sequence, atLeast: 0, call: callOf(operation), wanted: null };
@@ -59,15 +71,25 @@ function requestOf(command: Raft['command']): RequestView {
       const { way, atLeast, key } = command;
       return { kind: 'read', way, session: 0, sequence: 0, atLeast, call: { type: 'read', key }, wanted: null };
     }
-    case 'openSession': return viaLog('openSession', null, null);
-    case 'takeSnapshot': return viaLog('snapshot', null, null);
-    case 'transferLeadership': return viaLog('transfer', null, { type: 'leader', node: command.to });
-    case 'addLearner': return viaLog('change', null, { type: 'member', node: command.node });
-    case 'addVoter': case 'promoteLearner': return viaLog('change', null, { type: 'voter', node: command.node });
-    case 'removeNode': return viaLog('change', null, { type: 'removed', node: command.node });
-    case 'changeVoters': return viaLog('change', null, { type: 'voters', voters: command.voters });
-    case 'configuration': return viaLog('change', null, null);
-    default: return unreachable(command);
+    case 'openSession':
+      return viaLog('openSession', null, null);
+    case 'takeSnapshot':
+      return viaLog('snapshot', null, null);
+    case 'transferLeadership':
+      return viaLog('transfer', null, { type: 'leader', node: command.to });
+    case 'addLearner':
+      return viaLog('change', null, { type: 'member', node: command.node });
+    case 'addVoter':
+    case 'promoteLearner':
+      return viaLog('change', null, { type: 'voter', node: command.node });
+    case 'removeNode':
+      return viaLog('change', null, { type: 'removed', node: command.node });
+    case 'changeVoters':
+      return viaLog('change', null, { type: 'voters', voters: command.voters });
+    case 'configuration':
+      return viaLog('change', null, null);
+    default:
+      return unreachable(command);
   }
 }
 
@@ -78,14 +100,18 @@ function viaLog(kind: AskedKind, call: Call | null, wanted: Wanted | null): Requ
 /** The operation on the key-value store as a history records it. */
 function callOf(operation: Operation): Call {
   switch (operation.type) {
-    case 'get': return { type: 'read', key: operation.key };
-    case 'put': return { type: 'write', key: operation.key, value: operation.value };
+    case 'get':
+      return { type: 'read', key: operation.key };
+    case 'put':
+      return { type: 'write', key: operation.key, value: operation.value };
     case 'append':
-    case 'delete': return operation;
+    case 'delete':
+      return operation;
     case 'compareAndSet': {
       const { key, expected, value } = operation;
       return { type: 'cas', key, expected, value };
     }
-    default: return unreachable(operation);
+    default:
+      return unreachable(operation);
   }
 }

@@ -13,14 +13,22 @@ import { snapshotMutants } from './mutants/snapshot-mutants.ts';
 import type { Raft } from './node/state.ts';
 
 export const raftMutants: readonly Mutant<Raft>[] = [
-  ...electionMutants, ...replicationMutants, ...pipelineMutants, ...membershipMutants, ...snapshotMutants, ...journalMutants,
-  ...clientMutants, ...silenceMutants, ...lateMessageMutants,
+  ...electionMutants,
+  ...replicationMutants,
+  ...pipelineMutants,
+  ...membershipMutants,
+  ...snapshotMutants,
+  ...journalMutants,
+  ...clientMutants,
+  ...silenceMutants,
+  ...lateMessageMutants,
 ].map((mutant) => ({ ...variantOf(mutant), area: mutant.area, difficulty: mutant.difficulty }));
 
 export const raftLeftOut: readonly LeftOut[] = [
   {
     id: 'quorum-cache',
-    reason: 'there is no such cache in this Raft: a leader counts what each voter has stored every time it needs a quorum',
+    reason:
+      'there is no such cache in this Raft: a leader counts what each voter has stored every time it needs a quorum',
   },
 ];
 

@@ -30,20 +30,29 @@ export class WrittenJournal {
   /** Returns what is wrong with the next record, or null. After a problem, do not call this again. */
   problem(record: WrittenRecord): Problem | null {
     switch (record.type) {
-      case 'hardState': return this.hardState(record);
-      case 'append': return this.append(record);
-      case 'truncate': return this.truncate(record);
-      default: return unreachable(record);
+      case 'hardState':
+        return this.hardState(record);
+      case 'append':
+        return this.append(record);
+      case 'truncate':
+        return this.truncate(record);
+      default:
+        return unreachable(record);
     }
   }
 
   private hardState({ term, votedFor }: HardState): Problem | null {
     const { nodes } = this;
     if (term < this.term) {
-      return { path: 'term', problem: `must be at least ${this.term}, the term of the previous hardState`, value: term };
+      return {
+        path: 'term',
+        problem: `must be at least ${this.term}, the term of the previous hardState`,
+        value: term,
+      };
     }
     const vote = (problem: string): Problem => ({ path: 'votedFor', problem, value: votedFor });
-    if (votedFor !== null && !nodes.includes(votedFor)) return vote(`must be null or one of the nodes ${nodes.join(', ')}`);
+    if (votedFor !== null && !nodes.includes(votedFor))
+      return vote(`must be null or one of the nodes ${nodes.join(', ')}`);
     if (votedFor !== null && term === 0) return vote('must be null in term 0, which has no election');
     if (term === this.term && this.votedFor !== null && votedFor !== this.votedFor) {
       return vote(`must be ${this.votedFor}, as in the previous hardState of this term`);

@@ -16,7 +16,7 @@ export function coverRegister(): CoverageWatch {
   /** The sum stays the same if two nodes other than the primary exchange their states. */
   const look = (): void => {
     let situation = 0;
-    for (const [id, state] of states) situation = situation + hashWords(1, codeOf(state, down.has(id))) | 0;
+    for (const [id, state] of states) situation = (situation + hashWords(1, codeOf(state, down.has(id)))) | 0;
     situations.add(situation);
   };
   const observer: Observer<Register> = {

@@ -15,19 +15,29 @@ export function inspectRegister(_settings: RegisterSettings, moment: Moment): In
   const report: Report = (checker, clause, message, node, more = {}) => {
     if (violations.some((violation) => violation.checker === checker.name)) return;
     violations.push({
-      checker: checker.name, class: checker.class, clause, signature: `${checker.name}/${clause}`, message,
-      source: checker.source, node: node ?? null, event: moment.event, timeUs: moment.nowUs, ...more,
+      checker: checker.name,
+      class: checker.class,
+      clause,
+      signature: `${checker.name}/${clause}`,
+      message,
+      source: checker.source,
+      node: node ?? null,
+      event: moment.event,
+      timeUs: moment.nowUs,
+      ...more,
     });
   };
   const counts = new Map<Goal, number>(GOALS.map((goal) => [goal, 0]));
-  const reached = (goal: Goal): void => { counts.set(goal, (counts.get(goal) ?? 0) + 1); };
-  const watches = [noLostWrite(report, moment), singleCopy(report, moment), servesAgain(report, moment), goals(reached)];
-  return {
-    observer: together(watches),
-    violations,
-    unknowns: [],
-    goals: () => Object.fromEntries(counts),
+  const reached = (goal: Goal): void => {
+    counts.set(goal, (counts.get(goal) ?? 0) + 1);
   };
+  const watches = [
+    noLostWrite(report, moment),
+    singleCopy(report, moment),
+    servesAgain(report, moment),
+    goals(reached),
+  ];
+  return { observer: together(watches), violations, unknowns: [], goals: () => Object.fromEntries(counts) };
 }
 
 interface Checker {
@@ -37,12 +47,20 @@ interface Checker {
 }
 
 type Report = (
-  checker: Checker, clause: string, message: string, node?: NodeId, more?: Pick<Violation, 'involves' | 'awaitedSince'>,
+  checker: Checker,
+  clause: string,
+  message: string,
+  node?: NodeId,
+  more?: Pick<Violation, 'involves' | 'awaitedSince'>,
 ) => void;
 
 /** When the primary starts, its journal must contain the newest version that was returned to any client. */
 function noLostWrite(report: Report, moment: Moment): Watch {
-  const checker: Checker = { name: 'no-lost-write', class: 'outcome', source: 'a write is durable before it is answered' };
+  const checker: Checker = {
+    name: 'no-lost-write',
+    class: 'outcome',
+    source: 'a write is durable before it is answered',
+  };
   let newest: RegisterResult = { version: 0, value: '' };
   let toldAt = 0;
   return {
@@ -55,8 +73,14 @@ function noLostWrite(report: Report, moment: Moment): Watch {
       if (node !== state.primary || newest.version === 0) return;
       const found = recovered[newest.version - 1];
       if (found !== undefined && 'value' in found && found.value === newest.value) return;
-      report(checker, 'lost', `A client was told that version ${newest.version} is "${newest.value}". Node ${node} came `
-        + `up with a journal of ${recovered.length} records, and there it held ${JSON.stringify(found ?? null)}.`, node, { involves: [toldAt] });
+      report(
+        checker,
+        'lost',
+        `A client was told that version ${newest.version} is "${newest.value}". Node ${node} came ` +
+          `up with a journal of ${recovered.length} records, and there it held ${JSON.stringify(found ?? null)}.`,
+        node,
+        { involves: [toldAt] },
+      );
     },
   };
 }
@@ -91,16 +115,31 @@ function singleCopy(report: Report, moment: Moment): Watch {
       const otherValue = valueOf.get(version) ?? value;
       const otherVersion = versionOf.get(value) ?? version;
       if (least !== undefined && version < least.version) {
-        report(checker, 'went-back', `Operation ${name} saw version ${version}, but version ${least.version} had been seen `
-          + 'before it began.', undefined, { involves: [least.event] });
+        report(
+          checker,
+          'went-back',
+          `Operation ${name} saw version ${version}, but version ${least.version} had been seen ` + 'before it began.',
+          undefined,
+          { involves: [least.event] },
+        );
       }
       if (otherValue !== value) {
-        report(checker, 'two-values', `Operation ${name} saw version ${version} as "${value}"; it was "${otherValue}".`,
-          undefined, { involves: [told.get(version) ?? 0] });
+        report(
+          checker,
+          'two-values',
+          `Operation ${name} saw version ${version} as "${value}"; it was "${otherValue}".`,
+          undefined,
+          { involves: [told.get(version) ?? 0] },
+        );
       }
       if (otherVersion !== version) {
-        report(checker, 'two-versions', `Operation ${name} saw "${value}" as version ${version}; it was ${otherVersion}.`,
-          undefined, { involves: [told.get(value) ?? 0] });
+        report(
+          checker,
+          'two-versions',
+          `Operation ${name} saw "${value}" as version ${version}; it was ${otherVersion}.`,
+          undefined,
+          { involves: [told.get(value) ?? 0] },
+        );
       }
       valueOf.set(version, value);
       versionOf.set(value, version);
@@ -140,15 +179,35 @@ function servesAgain(report: Report, moment: Moment): Watch {
       if (!calm) return;
       const more = { awaitedSince: healedAt };
       const probes = registerProbes.length;
-      if (answered < probes) report(checker, 'probe-unanswered', `All was healed, but ${answered} of ${probes} probes were answered.`, undefined, more);
-      if (waiting() > 0) report(checker, 'left-waiting', `All was healed, but ${waiting()} requests were left waiting.`, undefined, more);
+      if (answered < probes)
+        report(
+          checker,
+          'probe-unanswered',
+          `All was healed, but ${answered} of ${probes} probes were answered.`,
+          undefined,
+          more,
+        );
+      if (waiting() > 0)
+        report(
+          checker,
+          'left-waiting',
+          `All was healed, but ${waiting()} requests were left waiting.`,
+          undefined,
+          more,
+        );
     },
   };
 }
 
 const GOALS = [
-  'a write was acknowledged', 'a read was answered', 'a client was redirected', 'a forward was answered',
-  'a forward was sent again', 'a write was asked for twice', 'the primary restarted', 'a crash lost a write',
+  'a write was acknowledged',
+  'a read was answered',
+  'a client was redirected',
+  'a forward was answered',
+  'a forward was sent again',
+  'a write was asked for twice',
+  'the primary restarted',
+  'a crash lost a write',
   'a torn record was recovered',
 ] as const;
 type Goal = (typeof GOALS)[number];
@@ -190,15 +249,33 @@ function goals(reached: (goal: Goal) => void): Watch {
 /** Combines several observers into one. */
 function together(watches: readonly Watch[]): Watch {
   return {
-    invoked: (...told) => { for (const watch of watches) watch.invoked?.(...told); },
-    returned: (...told) => { for (const watch of watches) watch.returned?.(...told); },
-    replied: (...told) => { for (const watch of watches) watch.replied?.(...told); },
-    stepped: (...told) => { for (const watch of watches) watch.stepped?.(...told); },
-    crashed: (...told) => { for (const watch of watches) watch.crashed?.(...told); },
-    booted: (...told) => { for (const watch of watches) watch.booted?.(...told); },
-    phase: (name) => { for (const watch of watches) watch.phase?.(name); },
-    retired: (node) => { for (const watch of watches) watch.retired?.(node); },
+    invoked: (...told) => {
+      for (const watch of watches) watch.invoked?.(...told);
+    },
+    returned: (...told) => {
+      for (const watch of watches) watch.returned?.(...told);
+    },
+    replied: (...told) => {
+      for (const watch of watches) watch.replied?.(...told);
+    },
+    stepped: (...told) => {
+      for (const watch of watches) watch.stepped?.(...told);
+    },
+    crashed: (...told) => {
+      for (const watch of watches) watch.crashed?.(...told);
+    },
+    booted: (...told) => {
+      for (const watch of watches) watch.booted?.(...told);
+    },
+    phase: (name) => {
+      for (const watch of watches) watch.phase?.(name);
+    },
+    retired: (node) => {
+      for (const watch of watches) watch.retired?.(node);
+    },
     settled: () => watches.every((watch) => watch.settled?.() ?? true),
-    ended: (calm) => { for (const watch of watches) watch.ended?.(calm); },
+    ended: (calm) => {
+      for (const watch of watches) watch.ended?.(calm);
+    },
   };
 }

@@ -38,7 +38,8 @@ export const registerMutants: readonly Mutant<Register>[] = [
     id: 'forgets-values',
     area: 'retries',
     difficulty: 'medium',
-    explanation: 'After a restart the primary no longer knows which values it has written, and writes a repeated one again.',
+    explanation:
+      'After a restart the primary no longer knows which values it has written, and writes a repeated one again.',
     source: 'src/systems/register/node.ts: each value is written once',
     protocol: forgetsValues,
   },

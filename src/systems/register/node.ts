@@ -14,9 +14,7 @@ import { assert, at, unreachable } from '../../base/assert.ts';
 import { digestJson, hashText, hashWords } from '../../base/digest.ts';
 import type { Booted, Effect, NodeEvent, NodeId, Protocol, RequestId } from '../../protocol.ts';
 
-export type RegisterCommand =
-  | { readonly type: 'read' }
-  | { readonly type: 'write'; readonly value: string };
+export type RegisterCommand = { readonly type: 'read' } | { readonly type: 'write'; readonly value: string };
 
 export interface RegisterResult {
   readonly version: number;
@@ -80,8 +78,15 @@ type MessageEvent = NodeEvent<Register> & { readonly type: 'message' };
 export const registerProtocol: Protocol<Register> = {
   boot({ id, nodes, settings, recovered }): Booted<Register> {
     const state: RegisterState = {
-      id, primary: at(nodes, 0), settings, version: 0, value: '', versions: new Map(), lastVersion: 0,
-      waiting: new Map(), forwarded: new Map(),
+      id,
+      primary: at(nodes, 0),
+      settings,
+      version: 0,
+      value: '',
+      versions: new Map(),
+      lastVersion: 0,
+      waiting: new Map(),
+      forwarded: new Map(),
     };
     for (const record of recovered) {
       if ('value' in record) recover(state, record);
@@ -94,11 +99,16 @@ export const registerProtocol: Protocol<Register> = {
 
   step(state, event): readonly RegisterEffect[] {
     switch (event.type) {
-      case 'request': return handleRequest(state, event.request, event.command);
-      case 'message': return handleMessage(state, event);
-      case 'resumed': return handleWritten(state, event.signal);
-      case 'timer': return resend(state);
-      default: return unreachable(event);
+      case 'request':
+        return handleRequest(state, event.request, event.command);
+      case 'message':
+        return handleMessage(state, event);
+      case 'resumed':
+        return handleWritten(state, event.signal);
+      case 'timer':
+        return resend(state);
+      default:
+        return unreachable(event);
     }
   },
 
@@ -125,8 +135,7 @@ function recover(state: RegisterState, { value }: RegisterRecord): void {
   state.lastVersion = state.version;
 }
 
-function handleRequest(state: RegisterState, request: RequestId, command: RegisterCommand):
-readonly RegisterEffect[] {
+function handleRequest(state: RegisterState, request: RequestId, command: RegisterCommand): readonly RegisterEffect[] {
   const { id, primary, forwarded, settings } = state;
   if (id === primary) return serve(state, { node: id, request }, command);
   if (!settings.forward) return [{ type: 'reply', request, answer: { type: 'redirect', to: primary } }];
@@ -180,7 +189,12 @@ function handleWritten(state: RegisterState, { version, value }: RegisterResult)
   const askers = state.waiting.get(value) ?? [];
   state.waiting.delete(value);
   return [
-    { type: 'apply', index: version, command: { type: 'write', value }, stateHash: hashWords(version, hashText(value)) },
+    {
+      type: 'apply',
+      index: version,
+      command: { type: 'write', value },
+      stateHash: hashWords(version, hashText(value)),
+    },
     ...askers.map((asker) => answer(state, asker, { version, value })),
   ];
 }

@@ -6,7 +6,13 @@ import type { Fault, Side } from '../../kernel/plan.ts';
 import type { Change } from '../../kernel/trace.ts';
 import type { Point } from '../../kernel/triggers.ts';
 import type { Effect, Micros } from '../../protocol.ts';
-import { type ChangeTeller, defineSystem, type Narrator, type System, type SystemSwarm } from '../../system-interface/system.ts';
+import {
+  type ChangeTeller,
+  defineSystem,
+  type Narrator,
+  type System,
+  type SystemSwarm,
+} from '../../system-interface/system.ts';
 import { coverRegister } from './coverage.ts';
 import { inspectRegister } from './inspect.ts';
 import { registerMutants } from './mutants.ts';
@@ -30,33 +36,52 @@ const swarm: SystemSwarm<Register> = {
   /** No message is lost after the heal, but a test request may have to find the primary first. */
   recoveryUs: ({ resendUs }): Micros => 400 * resendUs,
   /** The primary crashes around a write and restarts soon. */
-  attacks: (stream, _nodes, { resendUs }) => Array.from({ length: 1 + stream.below(6) }, (): Fault => {
-    const downUs = 1 + stream.below(4 * resendUs);
-    const point = stream.pick(['write', 'acknowledge']);
-    const nth = 1 + stream.below(40);
-    const side = stream.pick<Side>(point === 'write' ? ['before', 'after', 'durable'] : ['before', 'after']);
-    return { type: 'crash', node: 'subject', downUs, when: { point, nth, side },
-      afterUs: stream.pick([0, 0, stream.below(resendUs)]) };
-  }),
+  attacks: (stream, _nodes, { resendUs }) =>
+    Array.from({ length: 1 + stream.below(6) }, (): Fault => {
+      const downUs = 1 + stream.below(4 * resendUs);
+      const point = stream.pick(['write', 'acknowledge']);
+      const nth = 1 + stream.below(40);
+      const side = stream.pick<Side>(point === 'write' ? ['before', 'after', 'durable'] : ['before', 'after']);
+      return {
+        type: 'crash',
+        node: 'subject',
+        downUs,
+        when: { point, nth, side },
+        afterUs: stream.pick([0, 0, stream.below(resendUs)]),
+      };
+    }),
 };
 
 const narrate: Narrator<Register> = {
-  message: (message) => (message.type === 'forward' ? `forwards "${say(message.command)}" (request ${message.request})`
-    : `answers request ${message.request} with "${message.result.value}", version ${message.result.version}`),
+  message: (message) =>
+    message.type === 'forward'
+      ? `forwards "${say(message.command)}" (request ${message.request})`
+      : `answers request ${message.request} with "${message.result.value}", version ${message.result.version}`,
   event(event) {
     switch (event.type) {
-      case 'request': return `is asked: ${say(event.command)}`;
-      case 'message': return `hears from node ${event.from}, which ${narrate.message(event.message)}`;
-      case 'timer': return 'has waited long enough for answers';
-      case 'resumed': return `has "${event.signal.value}" on its disk, as version ${event.signal.version}`;
+      case 'request':
+        return `is asked: ${say(event.command)}`;
+      case 'message':
+        return `hears from node ${event.from}, which ${narrate.message(event.message)}`;
+      case 'timer':
+        return 'has waited long enough for answers';
+      case 'resumed':
+        return `has "${event.signal.value}" on its disk, as version ${event.signal.version}`;
     }
   },
   effect(effect) {
     switch (effect.type) {
-      case 'send': return `${narrate.message(effect.message)}, to node ${effect.to}`;
-      case 'persist': return `writes ${effect.delta.map(({ value }) => `"${value}"`).join(', ')}`;
-      case 'reply': return effect.answer.type === 'ok' ? `answers: "${effect.answer.result.value}"` : effect.answer.type;
-      case 'apply': case 'resume': case 'setTimer': case 'cancelTimer': return null;
+      case 'send':
+        return `${narrate.message(effect.message)}, to node ${effect.to}`;
+      case 'persist':
+        return `writes ${effect.delta.map(({ value }) => `"${value}"`).join(', ')}`;
+      case 'reply':
+        return effect.answer.type === 'ok' ? `answers: "${effect.answer.result.value}"` : effect.answer.type;
+      case 'apply':
+      case 'resume':
+      case 'setTimer':
+      case 'cancelTimer':
+        return null;
     }
   },
   changes(): ChangeTeller<Register> {
@@ -68,14 +93,24 @@ const narrate: Narrator<Register> = {
         const told: Change[] = [];
         // Each version is an aspect of its own, so that explanations keep their causes apart.
         for (let lost = lastVersion + 1; lost <= before.lastVersion; lost++) {
-          told.push({ text: `has lost version ${lost}`, sets: [`version/${lost}`], needs: [`version/${lost}`], heard: [] });
+          told.push({
+            text: `has lost version ${lost}`,
+            sets: [`version/${lost}`],
+            needs: [`version/${lost}`],
+            heard: [],
+          });
         }
         if (lastVersion > before.lastVersion) {
           const lacks = [`version/${lastVersion}`];
           told.push({ text: `begins to write version ${lastVersion}`, sets: lacks, needs: [], heard: [], lacks });
         }
         if (version !== before.version) {
-          told.push({ text: `now holds "${value}", version ${version}`, sets: ['value'], needs: [`version/${version}`], heard: [] });
+          told.push({
+            text: `now holds "${value}", version ${version}`,
+            sets: ['value'],
+            needs: [`version/${version}`],
+            heard: [],
+          });
         }
         return told;
       },
@@ -106,16 +141,30 @@ export const registerSystem: System = defineSystem<Register>({
   inspect: inspectRegister,
   cover: coverRegister,
   swarm,
-  profiles: [{
-    name: 'default',
-    description: 'Two to five nodes and every kind of fault.',
-    sizes: [2, 3, 4, 5],
-    faults: [
-      'crash', 'pause', 'partition', 'one-way-cut', 'clog', 'slow-disk', 'drift', 'jump', 'fire-timer',
-      'loss', 'duplication', 'heavy-tail', 'torn-write', 'attack',
-    ],
-    chaos: [20, 40],
-  }],
+  profiles: [
+    {
+      name: 'default',
+      description: 'Two to five nodes and every kind of fault.',
+      sizes: [2, 3, 4, 5],
+      faults: [
+        'crash',
+        'pause',
+        'partition',
+        'one-way-cut',
+        'clog',
+        'slow-disk',
+        'drift',
+        'jump',
+        'fire-timer',
+        'loss',
+        'duplication',
+        'heavy-tail',
+        'torn-write',
+        'attack',
+      ],
+      chaos: [20, 40],
+    },
+  ],
   narrate,
 });
 

@@ -19,7 +19,10 @@ const command = z.discriminatedUnion('type', [
 /** The share of writes, in parts per million. */
 const mix = z.strictObject({ writePpm: ppm });
 
-export const registerProbes = [{ type: 'read' }, { type: 'write', value: 'alive' }] as const satisfies RegisterCommand[];
+export const registerProbes = [
+  { type: 'read' },
+  { type: 'write', value: 'alive' },
+] as const satisfies RegisterCommand[];
 
 export function parseSettings(input: unknown): Parsed<RegisterSettings> {
   return parsedBy(settings, input);
@@ -28,11 +31,16 @@ export function parseSettings(input: unknown): Parsed<RegisterSettings> {
 /** Values must be unique, because the primary regards a repeated value as a retry. */
 export function parseJournal(input: readonly unknown[]): Parsed<readonly RegisterRecord[]> {
   const written = new Set<string>();
-  return parsedEach(input, (each) => parsedBy(record, each), ({ value: own }) => {
-    if (written.has(own)) return { path: 'value', problem: 'must differ from all before it: each value is written once', value: own };
-    written.add(own);
-    return null;
-  });
+  return parsedEach(
+    input,
+    (each) => parsedBy(record, each),
+    ({ value: own }) => {
+      if (written.has(own))
+        return { path: 'value', problem: 'must differ from all before it: each value is written once', value: own };
+      written.add(own);
+      return null;
+    },
+  );
 }
 
 export function parseCommand(input: unknown): Parsed<RegisterCommand> {
@@ -49,7 +57,7 @@ export function registerWorkload(input: unknown): Parsed<Workload> {
       client: (number) => ({
         // The client and the number of its operation make the value unique.
         operation: (ordinal, draw) =>
-          (draw.chance(writePpm) ? { type: 'write', value: `${number}.${ordinal}` } : { type: 'read' }),
+          draw.chance(writePpm) ? { type: 'write', value: `${number}.${ordinal}` } : { type: 'read' },
       }),
       probes: registerProbes,
     },

@@ -13,10 +13,31 @@ import { drawPlan, type SwarmOptions } from '../../../src/run/plans/swarm.ts';
 import { registerSystem } from '../../../src/systems/register/system.ts';
 
 const profile = at(registerSystem.profiles, 0);
-const outcome: Outcome = { verdict: 'passed', violations: [], unknown: null, digest: '', events: 1, virtualUs: 1, goals: {} };
+const outcome: Outcome = {
+  verdict: 'passed',
+  violations: [],
+  unknown: null,
+  digest: '',
+  events: 1,
+  virtualUs: 1,
+  goals: {},
+};
 const violated: Outcome = {
-  ...outcome, verdict: 'violated',
-  violations: [{ checker: 'c', class: 'outcome', clause: 'c', signature: 's', message: 'm', source: 's', node: 1, event: 1, timeUs: 1 }],
+  ...outcome,
+  verdict: 'violated',
+  violations: [
+    {
+      checker: 'c',
+      class: 'outcome',
+      clause: 'c',
+      signature: 's',
+      message: 'm',
+      source: 's',
+      node: 1,
+      event: 1,
+      timeUs: 1,
+    },
+  ],
 };
 
 class Played {
@@ -45,7 +66,7 @@ class Played {
   }
 }
 
-const ownStates = (number: number): readonly number[] => [-1 - number % 50, number];
+const ownStates = (number: number): readonly number[] => [-1 - (number % 50), number];
 
 describe('a guided search', () => {
   test('plans the same from the same results', () => {

@@ -20,11 +20,19 @@ function descent(system: System, name: number, length: number, options = {}): re
   const stream = new Stream(`descent/${name}`);
   const line = [drawPlan(system, profile, name, options)];
   for (let i = 1; i <= length; i++) {
-    line.push(mutatePlan(at(line, i - 1), {
-      system, swarm: system.swarm, stream,
-      mate: () => drawPlan(system, profile, 1_000 + stream.below(1_000), options),
-      stranger: () => drawPlan(system, profile, 5_000 + stream.below(1_000), options),
-    }, `guided/${name}/${i}`));
+    line.push(
+      mutatePlan(
+        at(line, i - 1),
+        {
+          system,
+          swarm: system.swarm,
+          stream,
+          mate: () => drawPlan(system, profile, 1_000 + stream.below(1_000), options),
+          stranger: () => drawPlan(system, profile, 5_000 + stream.below(1_000), options),
+        },
+        `guided/${name}/${i}`,
+      ),
+    );
   }
   return line;
 }
@@ -59,7 +67,9 @@ describe('a mutated Plan', () => {
 
   test('differs from the one that it was made of', () => {
     const line = descent(raftSystem, 7, 200);
-    line.forEach((plan, i) => { expect(plan).not.toEqual(line[i - 1]); });
+    line.forEach((plan, i) => {
+      expect(plan).not.toEqual(line[i - 1]);
+    });
   });
 
   test('is the same for the same stream', () => {
@@ -78,12 +88,26 @@ describe('a mutated Plan', () => {
         }
         if (plan.faults.length > before.faults.length) seen.add('more faults');
         if (plan.faults.length < before.faults.length) seen.add('fewer faults');
-        if (plan.nodes.length === before.nodes.length && plan.faults.length === before.faults.length
-          && JSON.stringify(plan.faults) !== JSON.stringify(before.faults)) seen.add('other faults');
+        if (
+          plan.nodes.length === before.nodes.length &&
+          plan.faults.length === before.faults.length &&
+          JSON.stringify(plan.faults) !== JSON.stringify(before.faults)
+        )
+          seen.add('other faults');
       });
     }
-    expect([...seen].sort()).toEqual(['clocks', 'disk', 'fewer faults', 'more faults', 'network', 'nodes', 'other faults', 'seed',
-      'settings', 'workload']);
+    expect([...seen].sort()).toEqual([
+      'clocks',
+      'disk',
+      'fewer faults',
+      'more faults',
+      'network',
+      'nodes',
+      'other faults',
+      'seed',
+      'settings',
+      'workload',
+    ]);
   });
 
   test('keeps how fast the world is, and how long the cluster has to recover, with its settings', () => {
@@ -117,7 +141,10 @@ describe('faults in groups', () => {
 
   test('stay as they were drawn where one of them is of a kind that may not be moved', () => {
     const triggered: Fault = { when, type: 'retire', node: 2 };
-    expect(sortFaults([isolate, triggered, cut, request])).toEqual({ groups: [[cut]], fixed: [isolate, triggered, request] });
+    expect(sortFaults([isolate, triggered, cut, request])).toEqual({
+      groups: [[cut]],
+      fixed: [isolate, triggered, request],
+    });
   });
 
   test('fit a cluster if it has all that they name; a partition without those that it has not', () => {
@@ -130,9 +157,13 @@ describe('faults in groups', () => {
 
   test('change the parts of two nodes everywhere', () => {
     expect(retargeted([crash, cut, partition], 3, 1)).toEqual([
-      { ...crash, node: 1 }, { ...cut, from: 3, to: 4 }, { ...partition, groups: [[3, 2], [1, 4], [5]] },
+      { ...crash, node: 1 },
+      { ...cut, from: 3, to: 4 },
+      { ...partition, groups: [[3, 2], [1, 4], [5]] },
     ]);
-    expect(retargeted([{ ...isolate, when: { ...when, node: 3 } }], 3, 1)).toEqual([{ ...isolate, when: { ...when, node: 1 } }]);
+    expect(retargeted([{ ...isolate, when: { ...when, node: 3 } }], 3, 1)).toEqual([
+      { ...isolate, when: { ...when, node: 1 } },
+    ]);
   });
 
   test('move together to another time that their point is reached', () => {

@@ -6,9 +6,20 @@ import { chanceOfFewer, compareCampaigns, type Frequency } from '../../../src/ca
 import type { CampaignSummary } from '../../../src/campaign/results/summary.ts';
 import { record } from '../../support/campaign-record.ts';
 
-function campaign(seeds: number, counts: { readonly [signature: string]: number }, change: Partial<CampaignSummary> = {}): CampaignSummary {
-  const signatures = Object.entries(counts).map(([signature, count], i) =>
-    ({ signature, checker: 'c', class: 'outcome' as const, count, firstSeed: i, known: null, shrunk: null }));
+function campaign(
+  seeds: number,
+  counts: { readonly [signature: string]: number },
+  change: Partial<CampaignSummary> = {},
+): CampaignSummary {
+  const signatures = Object.entries(counts).map(([signature, count], i) => ({
+    signature,
+    checker: 'c',
+    class: 'outcome' as const,
+    count,
+    firstSeed: i,
+    known: null,
+    shrunk: null,
+  }));
   return { ...record().summary, seeds, signatures, violations: [], ...change };
 }
 
@@ -18,7 +29,13 @@ describe('two campaigns', () => {
       campaign(1000, { gone: 40, rarer: 100, same: 50, moreFrequent: 3 }),
       campaign(2000, { fresh: 1, rarer: 60, same: 95, moreFrequent: 300 }),
     );
-    for (const [kind, signature] of [['new', 'fresh'], ['gone', 'gone'], ['rarer', 'rarer'], ['moreFrequent', 'moreFrequent'], ['same', 'same']] as const) {
+    for (const [kind, signature] of [
+      ['new', 'fresh'],
+      ['gone', 'gone'],
+      ['rarer', 'rarer'],
+      ['moreFrequent', 'moreFrequent'],
+      ['same', 'same'],
+    ] as const) {
       expect(result[kind].map((each) => each.signature)).toEqual([signature]);
     }
   });
@@ -31,14 +48,19 @@ describe('two campaigns', () => {
   });
 
   test('that are too small say that what is gone may be chance', () => {
-    const { gone: [clear, doubtful] } = compareCampaigns(campaign(1000, { rare: 1, frequent: 500 }), campaign(100, {}));
+    const {
+      gone: [clear, doubtful],
+    } = compareCampaigns(campaign(1000, { rare: 1, frequent: 500 }), campaign(100, {}));
     expect([clear?.signature, doubtful?.signature]).toEqual(['frequent', 'rare']);
     expect(clear?.chance).toBeLessThan(1e-20);
     expect(doubtful?.chance).toBeCloseTo(1000 / 1100, 10);
   });
 
   test('that passed are told apart by the goals that they reached', () => {
-    const [before, after] = [{ lost: 4, kept: 1, gained: 0 }, { lost: 0, kept: 9, gained: 1 }].map((sometimes) => campaign(9, {}, { sometimes, failed: 0 }));
+    const [before, after] = [
+      { lost: 4, kept: 1, gained: 0 },
+      { lost: 0, kept: 9, gained: 1 },
+    ].map((sometimes) => campaign(9, {}, { sometimes, failed: 0 }));
     if (before === undefined || after === undefined) throw new Error('there are two');
     expect(compareCampaigns(before, after)).toMatchObject({ goalsLost: ['lost'], goalsGained: ['gained'] });
     expect(compareCampaigns(before, { ...after, failed: 1 })).toMatchObject({ goalsLost: [], goalsGained: [] });
@@ -59,16 +81,25 @@ describe('the chance of fewer', () => {
     return fewer / total;
   }
 
-  const frequency = fc.tuple(fc.integer({ min: 1, max: 6 }), fc.nat(6)).map(([seeds, count]) => ({ seeds, count: Math.min(seeds, count) }));
+  const frequency = fc
+    .tuple(fc.integer({ min: 1, max: 6 }), fc.nat(6))
+    .map(([seeds, count]) => ({ seeds, count: Math.min(seeds, count) }));
 
   test('is that of counting every way in which it may have come', () => {
-    fc.assert(fc.property(frequency, frequency, (before, after) => {
-      expect(chanceOfFewer(before, after)).toBeCloseTo(counted(before, after), 10);
-    }));
+    fc.assert(
+      fc.property(frequency, frequency, (before, after) => {
+        expect(chanceOfFewer(before, after)).toBeCloseTo(counted(before, after), 10);
+      }),
+    );
   });
 
   test('is a number between 0 and 1 for large campaigns too', () => {
-    for (const [was, is] of [[1_000_000, 999_000], [500_000, 400_000], [3, 0], [0, 0]] as const) {
+    for (const [was, is] of [
+      [1_000_000, 999_000],
+      [500_000, 400_000],
+      [3, 0],
+      [0, 0],
+    ] as const) {
       const chance = chanceOfFewer({ count: was, seeds: 1_000_000 }, { count: is, seeds: 1_000_000 });
       expect(chance >= 0 && chance <= 1).toBe(true);
     }

@@ -32,27 +32,34 @@ describe('coverage', () => {
   });
 
   test('adds up, whatever the runs were', () => {
-    fc.assert(fc.property(someRuns, (runs) => {
-      const { newStatesByTenth, states, seenOnce, seenTwice } = covered(runs);
-      const counts = new Map<number, number>();
-      for (const state of runs.flat()) counts.set(state, (counts.get(state) ?? 0) + 1);
-      const withCount = (wanted: number): number => [...counts.values()].filter((count) => count === wanted).length;
-      expect(newStatesByTenth.reduce((sum, found) => sum + found, 0)).toBe(states);
-      expect({ states, seenOnce, seenTwice })
-        .toEqual({ states: counts.size, seenOnce: withCount(1), seenTwice: withCount(2) });
-    }));
+    fc.assert(
+      fc.property(someRuns, (runs) => {
+        const { newStatesByTenth, states, seenOnce, seenTwice } = covered(runs);
+        const counts = new Map<number, number>();
+        for (const state of runs.flat()) counts.set(state, (counts.get(state) ?? 0) + 1);
+        const withCount = (wanted: number): number => [...counts.values()].filter((count) => count === wanted).length;
+        expect(newStatesByTenth.reduce((sum, found) => sum + found, 0)).toBe(states);
+        expect({ states, seenOnce, seenTwice }).toEqual({
+          states: counts.size,
+          seenOnce: withCount(1),
+          seenTwice: withCount(2),
+        });
+      }),
+    );
   });
 
   test('takes for the chance of something new the part of the runs without which something would be unseen', () => {
-    fc.assert(fc.property(someRuns, (runs) => {
-      fc.pre(runs.length > 0);
-      const isNew = (run: number): boolean => {
-        const others = new Set(runs.filter((_, i) => i !== run).flat());
-        return runs[run]?.some((state) => !others.has(state)) === true;
-      };
-      const part = runs.filter((_, run) => isNew(run)).length / runs.length;
-      expect(covered(runs).estimate?.chanceOfNew).toBeCloseTo(part, 4);
-    }));
+    fc.assert(
+      fc.property(someRuns, (runs) => {
+        fc.pre(runs.length > 0);
+        const isNew = (run: number): boolean => {
+          const others = new Set(runs.filter((_, i) => i !== run).flat());
+          return runs[run]?.some((state) => !others.has(state)) === true;
+        };
+        const part = runs.filter((_, run) => isNew(run)).length / runs.length;
+        expect(covered(runs).estimate?.chanceOfNew).toBeCloseTo(part, 4);
+      }),
+    );
   });
 
   test('estimates the unseen as Chao2 does, corrected for bias', () => {
@@ -80,7 +87,14 @@ describe('coverage', () => {
   });
 
   test('tells no more situations apart than its bound, and says so', () => {
-    const figures = covered([[1, 2], [2, 3], [3, 4]], 2);
+    const figures = covered(
+      [
+        [1, 2],
+        [2, 3],
+        [3, 4],
+      ],
+      2,
+    );
     expect(figures).toMatchObject({ states: 2, full: true, estimate: null });
     expect(covered([[1, 2], [2]], 2).full).toBe(false);
   });

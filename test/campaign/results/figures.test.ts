@@ -11,7 +11,15 @@ import { drawCase } from '../../../src/run/plans/swarm.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 
 const PROFILE = at(raftSystem.profiles, 0);
-const OUTCOME: Outcome = { verdict: 'passed', violations: [], unknown: null, digest: '', events: 10, virtualUs: 20, goals: {} };
+const OUTCOME: Outcome = {
+  verdict: 'passed',
+  violations: [],
+  unknown: null,
+  digest: '',
+  events: 10,
+  virtualUs: 20,
+  goals: {},
+};
 
 /** Looks at every step: who is up and leads. */
 function naiveLeaderless(moment: Moment): { readonly observer: Observer; us: () => number } {
@@ -28,9 +36,15 @@ function naiveLeaderless(moment: Moment): { readonly observer: Observer; us: () 
   };
   return {
     observer: {
-      stepped: (node, _event, _effects, state) => { change(node, (state as { readonly role: string }).role === 'leader'); },
-      crashed: (node) => { change(node, false); },
-      retired: (node) => { change(node, false); },
+      stepped: (node, _event, _effects, state) => {
+        change(node, (state as { readonly role: string }).role === 'leader');
+      },
+      crashed: (node) => {
+        change(node, false);
+      },
+      retired: (node) => {
+        change(node, false);
+      },
     },
     us: () => {
       pass();
@@ -44,10 +58,12 @@ describe('the measures of a run', () => {
     for (let seed = 0; seed < 12; seed++) {
       const testCase = drawCase(raftSystem, PROFILE, seed, 'rule', {});
       let naive: ReturnType<typeof naiveLeaderless> | undefined;
-      const { measures = [], goals } = run(testCase, raftSystem, [(moment) => {
-        naive = naiveLeaderless(moment);
-        return naive.observer;
-      }]);
+      const { measures = [], goals } = run(testCase, raftSystem, [
+        (moment) => {
+          naive = naiveLeaderless(moment);
+          return naive.observer;
+        },
+      ]);
       const figures = Object.fromEntries(measures.map(({ name, value }) => [name, value]));
       expect(figures['time without a leader']).toBe(naive?.us());
       expect(figures['elections won']).toBe(goals['leader-elected']);
@@ -59,7 +75,11 @@ describe('the measures of a run', () => {
     const testCase = drawCase(raftSystem, PROFILE, 3, 'rule', {});
     const measured = new Measured();
     let crashes = 0;
-    const counting = (): Observer => ({ fault: ({ type }) => { crashes += type === 'crash' ? 1 : 0; } });
+    const counting = (): Observer => ({
+      fault: ({ type }) => {
+        crashes += type === 'crash' ? 1 : 0;
+      },
+    });
     const outcome = run(testCase, raftSystem, [measured.watch, counting]);
     expect(outcome).toEqual(run(testCase, raftSystem));
     const { struck, answered } = measured.result();
@@ -74,23 +94,45 @@ describe('the figures of a campaign', () => {
     const fold = new FiguresFold();
     fold.add(7, { ...OUTCOME, goals: { a: 0, b: 2 } }, { struck: [], answered: 0 });
     fold.add(8, { ...OUTCOME, goals: { a: 5, b: 1, c: 0 } }, { struck: [], answered: 0 });
-    expect(fold.figures([]).goalsFirst).toEqual([{ goal: 'b', seed: 7 }, { goal: 'a', seed: 8 }]);
+    expect(fold.figures([]).goalsFirst).toEqual([
+      { goal: 'b', seed: 7 },
+      { goal: 'a', seed: 8 },
+    ]);
   });
 
   test('count a fault in all, and the runs that it struck', () => {
     const fold = new FiguresFold();
-    fold.add(0, OUTCOME, { struck: [['crash', 3], ['cut', 1]], answered: 4 });
+    fold.add(0, OUTCOME, {
+      struck: [
+        ['crash', 3],
+        ['cut', 1],
+      ],
+      answered: 4,
+    });
     fold.add(1, OUTCOME, { struck: [['crash', 2]], answered: 6 });
     const { faults, distributions, runs } = fold.figures([]);
-    expect({ runs, faults }).toEqual({ runs: 2, faults: [{ fault: 'crash', times: 5, runs: 2 }, { fault: 'cut', times: 1, runs: 1 }] });
-    expect(distributions.map(({ name, min, max }) => [name, min, max])).toEqual(
-      [['events', 10, 10], ['virtual time', 20, 20], ['operations answered', 4, 6]]);
+    expect({ runs, faults }).toEqual({
+      runs: 2,
+      faults: [
+        { fault: 'crash', times: 5, runs: 2 },
+        { fault: 'cut', times: 1, runs: 1 },
+      ],
+    });
+    expect(distributions.map(({ name, min, max }) => [name, min, max])).toEqual([
+      ['events', 10, 10],
+      ['virtual time', 20, 20],
+      ['operations answered', 4, 6],
+    ]);
   });
 
   test('hold little, whatever a system calls its measures', () => {
     const fold = new FiguresFold();
     for (let seed = 0; seed < 5000; seed++) {
-      fold.add(seed, { ...OUTCOME, measures: [{ name: `measure ${seed}`, unit: 'times', value: seed }] }, { struck: [[`fault ${seed}`, 1]], answered: 0 });
+      fold.add(
+        seed,
+        { ...OUTCOME, measures: [{ name: `measure ${seed}`, unit: 'times', value: seed }] },
+        { struck: [[`fault ${seed}`, 1]], answered: 0 },
+      );
     }
     const { faults, distributions } = fold.figures([]);
     expect([faults.length, distributions.length]).toEqual([100, 100]);

@@ -6,7 +6,18 @@ import type { CheckerClass, Violation } from '../../../src/facts/checker.ts';
 import type { StopAt } from '../../../src/run/cases/case-type.ts';
 
 function violation(signature: string, name: CheckerClass, event: number, involves: readonly number[] = []): Violation {
-  return { checker: signature, class: name, clause: 'c', signature, message: 'm', source: 's', node: null, event, timeUs: 9, involves };
+  return {
+    checker: signature,
+    class: name,
+    clause: 'c',
+    signature,
+    message: 'm',
+    source: 's',
+    node: null,
+    event,
+    timeUs: 9,
+    involves,
+  };
 }
 
 const broken = violation('rule', 'rule', 4);
@@ -16,7 +27,9 @@ const seen = violation('seen', 'client', 12, [3, 8, 10]);
 const other = violation('other', 'outcome', 11);
 
 describe('the violation that a run is reported by', () => {
-  test.each<[what: string, violations: readonly Violation[], known: readonly string[], stopAt: StopAt, reported: string]>([
+  test.each<
+    [what: string, violations: readonly Violation[], known: readonly string[], stopAt: StopAt, reported: string]
+  >([
     ['is the first of the class that ends a run', [broken, stale, seen], [], 'outcome', 'stale'],
     ['is the known one, though clients see the same failure', [stale, seen], ['stale'], 'rule', 'stale'],
     ['is the known one, though another checker sees the same failure', [stale, seen], ['seen'], 'rule', 'seen'],

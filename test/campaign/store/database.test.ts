@@ -12,13 +12,17 @@ import { Database } from '../../../src/campaign/store/database.ts';
 import { folder } from '../../support/folder.ts';
 import { root } from '../../cli/program.ts';
 
-const PLANS = 'INSERT INTO corpus VALUES (1, ?, ?, \'\', 0)';
+const PLANS = "INSERT INTO corpus VALUES (1, ?, ?, '', 0)";
 
 /** A store with one campaign. */
 function newStore(path = folder()): Database {
   const database = new Database(path, 'create');
-  database.prepare(`INSERT INTO campaigns (started, updated, status, owner, program_version, system, profile, settings, first_seed)
-    VALUES ('', '', 'ended', '', '', '', '', '{}', 0)`).run();
+  database
+    .prepare(
+      `INSERT INTO campaigns (started, updated, status, owner, program_version, system, profile, settings, first_seed)
+    VALUES ('', '', 'ended', '', '', '', '', '{}', 0)`,
+    )
+    .run();
   return database;
 }
 
@@ -41,11 +45,15 @@ describe('a transaction', () => {
   test('stores all of its changes or none, with those of the transactions within it', () => {
     const database = newStore();
     const plan = database.prepare(PLANS);
-    database.write(() => { database.write(() => plan.run(1, '')); });
-    expect(() => database.write(() => {
-      database.write(() => plan.run(2, ''));
-      throw new Error('stop');
-    })).toThrow(/^stop$/);
+    database.write(() => {
+      database.write(() => plan.run(1, ''));
+    });
+    expect(() =>
+      database.write(() => {
+        database.write(() => plan.run(2, ''));
+        throw new Error('stop');
+      }),
+    ).toThrow(/^stop$/);
     expect(database.prepare('SELECT run FROM corpus').all()).toMatchObject([{ run: 1 }]);
   });
 
@@ -122,10 +130,12 @@ describe('a copy for reading', () => {
   test('is refused if a campaign opens the store while it is being copied', () => {
     const file = closed(newStore());
     let writer: Database | undefined;
-    expect(copyStore(file, (from, to) => {
-      copyFileSync(from, to);
-      writer ??= new Database(dirname(file), 'write');
-    })).toBe(null);
+    expect(
+      copyStore(file, (from, to) => {
+        copyFileSync(from, to);
+        writer ??= new Database(dirname(file), 'write');
+      }),
+    ).toBe(null);
     writer?.close();
   });
 });
@@ -136,8 +146,11 @@ describe.runIf(process.platform === 'linux' && process.getuid?.() === 0)('a user
   function seen(path: string): string {
     const script = `const { Database } = await import(process.argv[1]);
       process.stdout.write(String(new Database(process.argv[2], 'read').prepare('SELECT count(*) AS plans FROM corpus').get().plans));`;
-    const { stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script, join(root, 'dist/campaign/store/database.js'), path],
-      { encoding: 'utf8', uid: 65534, gid: 65534 });
+    const { stdout, stderr } = spawnSync(
+      process.execPath,
+      ['--input-type=module', '-e', script, join(root, 'dist/campaign/store/database.js'), path],
+      { encoding: 'utf8', uid: 65534, gid: 65534 },
+    );
     return stdout + stderr;
   }
 
@@ -151,6 +164,8 @@ describe.runIf(process.platform === 'linux' && process.getuid?.() === 0)('a user
     expect(seen(ended)).toBe('1');
     expect(readdirSync(ended)).toEqual(['whitewater.db']);
     chmodSync(join(ended, 'whitewater.db'), 0o600);
-    expect(seen(ended)).toMatch(/whitewater\.db: this user cannot read it \(EACCES.*\); run this command as the user who runs the campaigns/);
+    expect(seen(ended)).toMatch(
+      /whitewater\.db: this user cannot read it \(EACCES.*\); run this command as the user who runs the campaigns/,
+    );
   });
 });

@@ -7,7 +7,10 @@ import { folder, printed, whitewater } from '../program.ts';
 
 /** The commands that stand in a line of their own. */
 function commandsIn(stdout: string): readonly string[] {
-  return stdout.split('\n').map((line) => line.trim()).filter((line) => line.startsWith('node '));
+  return stdout
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line.startsWith('node '));
 }
 import { failingSeed } from '../../support/failing-cases.ts';
 
@@ -23,7 +26,17 @@ describe('what to try next', () => {
   });
 
   test('after a broken campaign that passed goes on with the same mutant', async () => {
-    const { stdout } = await whitewater('campaign', '--seeds', '2', '--profile', 'calm', '--break', 'commit-prior-term', '--stop-at', 'client');
+    const { stdout } = await whitewater(
+      'campaign',
+      '--seeds',
+      '2',
+      '--profile',
+      'calm',
+      '--break',
+      'commit-prior-term',
+      '--stop-at',
+      'client',
+    );
     const commands = commandsIn(stdout);
     expect(commands.length).toBeGreaterThan(1);
     for (const command of commands) expect(command).toContain('--break commit-prior-term --stop-at client');
@@ -31,7 +44,9 @@ describe('what to try next', () => {
 
   test('where no case could be saved names each option once', async () => {
     const out = folder();
-    mkdirSync(join(out, `raft-no-uptodate-default-seed-${failingSeed({ mutant: 'no-uptodate', stopAt: 'rule' })}.json`));
+    mkdirSync(
+      join(out, `raft-no-uptodate-default-seed-${failingSeed({ mutant: 'no-uptodate', stopAt: 'rule' })}.json`),
+    );
     const { code, stdout } = await whitewater('campaign', '--break', 'no-uptodate', '--seeds', '20', '--out', out);
     expect(code).toBe(4);
     const commands = commandsIn(stdout);
@@ -43,17 +58,45 @@ describe('what to try next', () => {
 
   test('where there was no time for a single seed is the same with more time: exit 5', async () => {
     let nowMs = 0;
-    const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs += 1000);
-    onTestFinished(() => { clock.mockRestore(); });
-    const { code, stdout } = await whitewater('campaign', '--time', '1ms', '--from', '7', '--nodes', '3', '--out', folder());
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1000));
+    onTestFinished(() => {
+      clock.mockRestore();
+    });
+    const { code, stdout } = await whitewater(
+      'campaign',
+      '--time',
+      '1ms',
+      '--from',
+      '7',
+      '--nodes',
+      '3',
+      '--out',
+      folder(),
+    );
     expect(code).toBe(5);
     expect(stdout).toMatch(/^NOTHING RUN/);
     expect(commandsIn(stdout)).toEqual([expect.stringMatching(/campaign --nodes 3 --from 7 --time 30s --out /)]);
   });
 
   test('after mutants shows one that was found, as it was found', async () => {
-    const { stdout } = await whitewater('mutants', 'learner-wont-vote', 'no-uptodate', '--trials', '1', '--seeds', '20', '--nodes', '3', '--from', '5', '--out', folder());
-    expect(stdout).toMatch(/To replay the first one found: \S+ \S+ replay --break no-uptodate --nodes 3 --seed \d+ --stop-at outcome/);
+    const { stdout } = await whitewater(
+      'mutants',
+      'learner-wont-vote',
+      'no-uptodate',
+      '--trials',
+      '1',
+      '--seeds',
+      '20',
+      '--nodes',
+      '3',
+      '--from',
+      '5',
+      '--out',
+      folder(),
+    );
+    expect(stdout).toMatch(
+      /To replay the first one found: \S+ \S+ replay --break no-uptodate --nodes 3 --seed \d+ --stop-at outcome/,
+    );
     const none = await whitewater('mutants', 'learner-wont-vote', '--trials', '1', '--seeds', '1', '--out', folder());
     expect(none.stdout).not.toContain('To replay the first one found');
   });

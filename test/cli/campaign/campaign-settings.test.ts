@@ -8,7 +8,16 @@ import type { CampaignRecord } from '../../../src/campaign/results/record.ts';
 import type { Case } from '../../../src/run/cases/case-type.ts';
 import { caseNames, firstFound, folder, printed, whitewater } from '../program.ts';
 
-const SET = ['--set', 'heartbeatUs=20ms', '--set', 'electionTimeoutMinUs=100_000', '--set', 'preVote=true', '--set', 'network.lossPpm=1%'];
+const SET = [
+  '--set',
+  'heartbeatUs=20ms',
+  '--set',
+  'electionTimeoutMinUs=100_000',
+  '--set',
+  'preVote=true',
+  '--set',
+  'network.lossPpm=1%',
+];
 const TEXTS = ['electionTimeoutMinUs=100000', 'heartbeatUs=20000', 'preVote=true', 'network.lossPpm=10000'];
 const BROKEN = ['campaign', '--break', 'no-uptodate', '--profile', 'elections', '--shrink-attempts', '0', '--json'];
 
@@ -17,7 +26,12 @@ const found = (async () => {
   const out = folder();
   const ended = await whitewater(...BROKEN, ...SET, '--seeds', '30', '--stop-on-first', '--out', out);
   const violation = firstFound(ended);
-  return { out, ended, violation, record: JSON.parse(readFileSync(join(out, 'campaign.json'), 'utf8')) as CampaignRecord };
+  return {
+    out,
+    ended,
+    violation,
+    record: JSON.parse(readFileSync(join(out, 'campaign.json'), 'utf8')) as CampaignRecord,
+  };
 })();
 
 describe('a campaign with fixed settings', () => {
@@ -26,7 +40,9 @@ describe('a campaign with fixed settings', () => {
     const { plan } = JSON.parse(readFileSync(violation.case ?? '', 'utf8')) as Case;
     expect(plan.settings).toMatchObject({ heartbeatUs: 20_000, electionTimeoutMinUs: 100_000, preVote: true });
     expect(plan.network.lossPpm).toBe(10_000);
-    expect(caseNames(out)).toEqual([expect.stringMatching(/^raft-no-uptodate-elections-set-[0-9a-f]{8}-seed-\d+\.json$/)]);
+    expect(caseNames(out)).toEqual([
+      expect.stringMatching(/^raft-no-uptodate-elections-set-[0-9a-f]{8}-seed-\d+\.json$/),
+    ]);
     expect((await printed(violation.replay, '--json')).replay).toMatchObject({ expectation: { sameDigest: true } });
   });
 
@@ -42,8 +58,22 @@ describe('a campaign with fixed settings', () => {
   test('gives the same runs for the same values from a file, in another order and form', async () => {
     const { ended } = await found;
     const file = join(folder(), 'settings.json');
-    writeFileSync(file, '{"network":{"lossPpm":10000},"preVote":false,"settings":{"electionTimeoutMinUs":100000,"heartbeatUs":20000}}');
-    const again = await whitewater(...BROKEN, '--set', file, '--set', 'preVote=true', '--seeds', '30', '--stop-on-first', '--out', folder());
+    writeFileSync(
+      file,
+      '{"network":{"lossPpm":10000},"preVote":false,"settings":{"electionTimeoutMinUs":100000,"heartbeatUs":20000}}',
+    );
+    const again = await whitewater(
+      ...BROKEN,
+      '--set',
+      file,
+      '--set',
+      'preVote=true',
+      '--seeds',
+      '30',
+      '--stop-on-first',
+      '--out',
+      folder(),
+    );
     expect(again.campaign.digest).toBe(ended.campaign.digest);
   });
 
@@ -67,7 +97,10 @@ describe('values that cannot be used are refused before the first run:', () => {
   };
 
   test.each<[words: readonly string[] | (() => readonly string[]), message: RegExp]>([
-    [['heartbeatUs=2s', 'electionTimeoutMinUs=1s'], /--set heartbeatUs must be below electionTimeoutMinUs \(1000000\), otherwise .*; found 2000000\n/],
+    [
+      ['heartbeatUs=2s', 'electionTimeoutMinUs=1s'],
+      /--set heartbeatUs must be below electionTimeoutMinUs \(1000000\), otherwise .*; found 2000000\n/,
+    ],
     [['electionTimeoutMinUs=1'], /--set: no run .* is possible with electionTimeoutMinUs: heartbeatUs must be below/],
     [['leaseReads=true', 'checkQuorum=false'], /--set checkQuorum must be true if leaseReads is true/],
     [['heartbeat=5'], /--set heartbeat: raft has no such setting; did you mean heartbeatUs\?/],
@@ -81,14 +114,20 @@ describe('values that cannot be used are refused before the first run:', () => {
     [['preVote'], /--set preVote: "=" is missing; use NAME=VALUE, such as preVote=true, or a FILE\.json/],
     [['=5'], /--set =5: a name is missing/],
     [['__proto__.x=5'], /--set __proto__\.x=5: __proto__ cannot be a name/],
-    [() => [file('{"network":{"lossPpm":-1}}')], /etcd\.json: network\.lossPpm must be a whole number from 0 to 1000000; found -1/],
+    [
+      () => [file('{"network":{"lossPpm":-1}}')],
+      /etcd\.json: network\.lossPpm must be a whole number from 0 to 1000000; found -1/,
+    ],
     [() => [file('{"heartbeatUs":"\\u001b[31m"}')], /etcd\.json: heartbeatUs must be .*; found "\\u001b\[31m"/],
     [() => [file('[1]')], /etcd\.json must hold an object, such as/],
     [() => [file('{')], /--set \S+etcd\.json: is not valid JSON/],
     [() => [file('{"formatVersion":1}')], /--set \S+etcd\.json: this file is a case/],
     [['workload.mix.keys=many'], /--set workload\.mix\.keys must be a number; found "many"/],
     [['faults=[{"type":"crash","at":5}]'], /with faults: faults\[0\]\.node must be the number of a node/],
-    [['network.latency.medianUs=5s', 'electionTimeoutMaxUs=100ms'], /--set network\.latency\.medianUs is too long for these settings: .*100000 µs/],
+    [
+      ['network.latency.medianUs=5s', 'electionTimeoutMaxUs=100ms'],
+      /--set network\.latency\.medianUs is too long for these settings: .*100000 µs/,
+    ],
   ])('%j', async (words, message) => {
     const given = (typeof words === 'function' ? words() : words).flatMap((word) => ['--set', word]);
     const { code, stdout, stderr } = await whitewater('campaign', '--seeds', '1', ...given, '--out', folder());
@@ -97,13 +136,25 @@ describe('values that cannot be used are refused before the first run:', () => {
   });
 
   test('a setting that a system of the user does not know', async () => {
-    const { code, stderr } = await whitewater('campaign', '--system', 'examples/counter.ts', '--seeds', '1', '--set', 'gosipUs=5', '--out', folder());
+    const { code, stderr } = await whitewater(
+      'campaign',
+      '--system',
+      'examples/counter.ts',
+      '--seeds',
+      '1',
+      '--set',
+      'gosipUs=5',
+      '--out',
+      folder(),
+    );
     expect(code).toBe(2);
     expect(stderr).toContain('--set gosipUs: counter has no such setting; did you mean gossipUs?');
   });
 
   test('two numbers of nodes, and settings for a case, which has its own', async () => {
-    expect((await whitewater('campaign', '--nodes', '3', '--set', 'nodes=4')).stderr).toMatch(/--nodes 3 and --set nodes=4 contradict each other/);
+    expect((await whitewater('campaign', '--nodes', '3', '--set', 'nodes=4')).stderr).toMatch(
+      /--nodes 3 and --set nodes=4 contradict each other/,
+    );
     const { violation } = await found;
     expect((await whitewater('replay', violation.case ?? '', '--set', 'preVote=true')).code).toBe(2);
   });

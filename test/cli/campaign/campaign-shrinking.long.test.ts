@@ -26,7 +26,9 @@ function caseIn(file: string): Case {
 /** A folder that holds copies of these cases. */
 function folderOf(...files: readonly string[]): string {
   const path = folder();
-  files.forEach((file, i) => { cpSync(file, join(path, `${i}.json`)); });
+  files.forEach((file, i) => {
+    cpSync(file, join(path, `${i}.json`));
+  });
   return path;
 }
 
@@ -35,7 +37,10 @@ describe('a campaign that finds something', () => {
     const out = folder();
     const { code, stderr, campaign } = await whitewater(...TWO, '--out', out);
     expect({ code, stderr }).toEqual({ code: 1, stderr: '' });
-    expect(campaign.signatures.map(({ signature, known }) => [signature, known])).toEqual([[COMMON, null], [OTHER, null]]);
+    expect(campaign.signatures.map(({ signature, known }) => [signature, known])).toEqual([
+      [COMMON, null],
+      [OTHER, null],
+    ]);
     for (const { signature, firstSeed, shrunk } of campaign.signatures) {
       const [first, ...others] = campaign.violations.filter((violation) => violation.signature === signature);
       expect(shrunk?.file).toBe(first?.case?.replace(/\.json$/, '.shrunk.json'));
@@ -53,11 +58,19 @@ describe('a campaign that finds something', () => {
     if (group === undefined || shrunk === undefined || shrunk === null) throw new Error('it was not shrunk');
     const small = caseIn(shrunk.file);
     expect(small.expect?.signature).toBe(group.signature);
-    expect(shrunk).toMatchObject({ complete: true, nodes: small.plan.nodes.length, decisions: Object.keys(small.choices.overrides).length });
+    expect(shrunk).toMatchObject({
+      complete: true,
+      nodes: small.plan.nodes.length,
+      decisions: Object.keys(small.choices.overrides).length,
+    });
     expect(shrunk.faults + shrunk.operations).toBe(small.plan.faults.length);
     expect(shrunk.faults + shrunk.operations).toBeLessThan(10);
     const { replay } = await whitewater('replay', shrunk.file, '--json', '--verify');
-    expect(replay).toMatchObject({ deterministic: true, events: shrunk.events, expectation: { shown: true, sameDigest: true } });
+    expect(replay).toMatchObject({
+      deterministic: true,
+      events: shrunk.events,
+      expectation: { shown: true, sameDigest: true },
+    });
   });
 
   test('gives the same bytes and the same small cases for any number of workers', async () => {
@@ -80,26 +93,70 @@ describe('a campaign that finds something', () => {
   });
 
   test('shrinks at most ten signatures, those of the lowest seeds', async () => {
-    const { campaign } = await whitewater('campaign', '--system', 'test/cli/systems/many-faced.js', '--seeds', '14', '--shrink-attempts', '10', '--json', '--out', folder());
+    const { campaign } = await whitewater(
+      'campaign',
+      '--system',
+      'test/cli/systems/many-faced.js',
+      '--seeds',
+      '14',
+      '--shrink-attempts',
+      '10',
+      '--json',
+      '--out',
+      folder(),
+    );
     const shrunk = campaign.signatures.filter((group) => group.shrunk !== null).map(({ firstSeed }) => firstSeed);
     expect(campaign.signatures).toHaveLength(14);
     expect(shrunk.sort((a, b) => a - b)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9]);
   });
 
   test('that was guided shrinks the run that its case names', async () => {
-    const args = ['campaign', '--guided', '--system', 'dist/systems/register/system.js', '--break', 'ack-before-sync', '--seeds', '140', '--json'];
+    const args = [
+      'campaign',
+      '--guided',
+      '--system',
+      'dist/systems/register/system.js',
+      '--break',
+      'ack-before-sync',
+      '--seeds',
+      '140',
+      '--json',
+    ];
     const found = firstFound(await whitewater(...args, '--out', folder()));
     expect(found.shrunk).toMatch(/guided-0-run-\d+\.shrunk\.json$/);
-    const { replay } = await whitewater('replay', found.shrunk ?? '', '--system', 'dist/systems/register/system.js', '--json');
+    const { replay } = await whitewater(
+      'replay',
+      found.shrunk ?? '',
+      '--system',
+      'dist/systems/register/system.js',
+      '--json',
+    );
     expect(replay).toMatchObject({ violation: { signature: found.signature } });
   });
 
   test('prints commands for the small case that work as they stand', async () => {
     const seed = String(failingSeed({ mutant: 'no-uptodate', stopAt: 'rule' }));
-    const { stdout } = await whitewater('campaign', '--break', 'no-uptodate', '--from', seed, '--seeds', '1', '--out', folder());
-    expect(stdout).toMatch(/shrunk from seed \d+: \d+ faults, \d+ operations and \d+ decisions on \d+ nodes, \d+ events\n {4}\S+\.shrunk\.json\n/);
-    const commands = stdout.split('\n').map((line) => line.trim()).filter((line) => line.startsWith('node '));
-    const [explain, shrink] = ['explain', 'shrink'].map((command) => commands.find((line) => line.includes(` ${command} `)) ?? '');
+    const { stdout } = await whitewater(
+      'campaign',
+      '--break',
+      'no-uptodate',
+      '--from',
+      seed,
+      '--seeds',
+      '1',
+      '--out',
+      folder(),
+    );
+    expect(stdout).toMatch(
+      /shrunk from seed \d+: \d+ faults, \d+ operations and \d+ decisions on \d+ nodes, \d+ events\n {4}\S+\.shrunk\.json\n/,
+    );
+    const commands = stdout
+      .split('\n')
+      .map((line) => line.trim())
+      .filter((line) => line.startsWith('node '));
+    const [explain, shrink] = ['explain', 'shrink'].map(
+      (command) => commands.find((line) => line.includes(` ${command} `)) ?? '',
+    );
     expect((await printed(explain ?? '', '--json')).code).toBe(0);
     expect((await printed(shrink ?? '', '--json')).code).toBe(0);
     const script = / --scenario (\S+)/.exec(shrink ?? '')?.[1] ?? '';
@@ -119,7 +176,10 @@ test('Ctrl-C while it shrinks ends it, with what was shrunk before', async () =>
   const { code, campaign } = await ended(child);
   expect(code).toBe(130);
   expect(campaign).toMatchObject({ seeds: 8, interrupted: true });
-  expect(campaign.signatures.map(({ signature, shrunk }) => [signature, shrunk === null])).toEqual([[COMMON, false], [OTHER, true]]);
+  expect(campaign.signatures.map(({ signature, shrunk }) => [signature, shrunk === null])).toEqual([
+    [COMMON, false],
+    [OTHER, true],
+  ]);
   expect(caseNames(out).filter((name) => name.endsWith('.shrunk.json'))).toHaveLength(1);
 });
 
@@ -133,8 +193,11 @@ describe('a campaign that knows its bugs', async () => {
       const { code, stderr, campaign } = await whitewater(...BROKEN, '--seeds', '10', '--known', known, '--out', out);
       expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
       expect(campaign.failed).toBeGreaterThan(1);
-      expect(campaign).toMatchObject({ knownFailures: campaign.failed, violations: [],
-        signatures: [{ signature: COMMON, count: campaign.failed, known: join(known, '0.json'), shrunk: null }] });
+      expect(campaign).toMatchObject({
+        knownFailures: campaign.failed,
+        violations: [],
+        signatures: [{ signature: COMMON, count: campaign.failed, known: join(known, '0.json'), shrunk: null }],
+      });
       expect(caseNames(out)).toEqual([]);
     }
   });
@@ -142,7 +205,9 @@ describe('a campaign that knows its bugs', async () => {
   test('says plainly that nothing is new', async () => {
     const known = folderOf(found.case ?? '');
     const { stdout } = await whitewater('campaign', '--break', 'commit-prior-term', '--seeds', '10', '--known', known);
-    expect(stdout).toMatch(/^NOTHING NEW {2}raft[^]*with a violation \(all known\)[^]*Known violations\nseeds +signature +known case\n/);
+    expect(stdout).toMatch(
+      /^NOTHING NEW {2}raft[^]*with a violation \(all known\)[^]*Known violations\nseeds +signature +known case\n/,
+    );
     expect(stdout).not.toContain('Violations by signature');
     expect(stdout).toContain(`--known ${known}`);
   });
@@ -153,13 +218,28 @@ describe('a campaign that knows its bugs', async () => {
     expect(code).toBe(1);
     expect(campaign.knownFailures).toBe(campaign.failed - 1);
     expect(campaign.violations).toMatchObject([{ signature: OTHER }]);
-    expect(campaign.signatures.map(({ signature, known, shrunk }) => [signature, known === null, shrunk === null]))
-      .toEqual([[COMMON, false, true], [OTHER, true, false]]);
+    expect(
+      campaign.signatures.map(({ signature, known, shrunk }) => [signature, known === null, shrunk === null]),
+    ).toEqual([
+      [COMMON, false, true],
+      [OTHER, true, false],
+    ]);
     expect(caseNames(out)).toHaveLength(2);
   });
 
   test('goes on past them with --stop-on-first, on any number of workers', async () => {
-    const args = [...BROKEN, '--from', String(RARE - 10), '--seeds', '40', '--stop-on-first', '--shrink-attempts', '0', '--known', found.case ?? ''];
+    const args = [
+      ...BROKEN,
+      '--from',
+      String(RARE - 10),
+      '--seeds',
+      '40',
+      '--stop-on-first',
+      '--shrink-attempts',
+      '0',
+      '--known',
+      found.case ?? '',
+    ];
     for (const jobs of ['1', '3']) {
       const { campaign } = await whitewater(...args, '--jobs', jobs, '--out', folder());
       expect(campaign).toMatchObject({ seeds: 11, violations: [{ seed: RARE, signature: OTHER }] });
@@ -167,7 +247,18 @@ describe('a campaign that knows its bugs', async () => {
   });
 
   test('looks past a known violation of a run for one that is not, if the run goes on', async () => {
-    const args = ['campaign', '--break', 'match-from-next', '--stop-at', 'end', '--seeds', '4', '--shrink-attempts', '0', '--json'];
+    const args = [
+      'campaign',
+      '--break',
+      'match-from-next',
+      '--stop-at',
+      'end',
+      '--seeds',
+      '4',
+      '--shrink-attempts',
+      '0',
+      '--json',
+    ];
     const plain = await whitewater(...args, '--out', folder());
     const before = firstFound(plain);
     const knowing = await whitewater(...args, '--known', folderOf(before.case ?? ''), '--out', folder());
@@ -183,11 +274,18 @@ describe('a campaign that knows its bugs', async () => {
   test('runs a case that expects nothing, and takes one that expects to pass for no bug', async () => {
     const { expect: expected, ...bare } = caseIn(found.case ?? '');
     const known = folder();
-    writeFileSync(join(known, 'a.json'), JSON.stringify({ ...bare, expect: { ...expected, checker: null, signature: null } }));
+    writeFileSync(
+      join(known, 'a.json'),
+      JSON.stringify({ ...bare, expect: { ...expected, checker: null, signature: null } }),
+    );
     const args = [...BROKEN, '--seeds', '1', '--shrink-attempts', '0', '--out', folder(), '--known', known];
     expect((await whitewater(...args)).campaign).toMatchObject({ failed: 1, knownFailures: 0 });
     writeFileSync(join(known, 'b.json'), JSON.stringify(bare));
-    expect((await whitewater(...args)).campaign).toMatchObject({ failed: 1, knownFailures: 1, signatures: [{ known: join(known, 'b.json') }] });
+    expect((await whitewater(...args)).campaign).toMatchObject({
+      failed: 1,
+      knownFailures: 1,
+      signatures: [{ known: join(known, 'b.json') }],
+    });
   });
 
   test('takes the bug of a mutant for no bug of the unbroken system, and remarks on it', async () => {
@@ -202,11 +300,15 @@ describe('a campaign that knows its bugs', async () => {
     ['nowhere', () => join(folder(), 'none'), /none: there is no such file or folder/],
     ['an empty folder', () => folder(), /contains no cases \(files that end in \.json\)/],
     ['a file that is no case', () => folderOf('package.json'), /0\.json: formatVersion is missing/],
-    ['a file that is not JSON', () => {
-      const path = folder();
-      writeFileSync(join(path, 'a.json'), 'nothing');
-      return path;
-    }, /a\.json: is not JSON/],
+    [
+      'a file that is not JSON',
+      () => {
+        const path = folder();
+        writeFileSync(join(path, 'a.json'), 'nothing');
+        return path;
+      },
+      /a\.json: is not JSON/,
+    ],
   ])('refuses %s: exit 2, before anything is run', async (_what, path, message) => {
     const { code, stdout, stderr } = await whitewater('campaign', '--seeds', '3', '--json', '--known', path());
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });

@@ -8,8 +8,18 @@ describe('campaign', () => {
   test('passes on the correct Raft, with one JSON document and nothing else', async () => {
     const { code, stderr, campaign } = await whitewater('campaign', '--seeds', '24', '--json');
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-    expect(campaign).toMatchObject({ system: 'raft', profile: 'default', mutant: null, firstSeed: 0, seeds: 24, passed: 24,
-      failed: 0, unknown: 0, violations: [], interrupted: false });
+    expect(campaign).toMatchObject({
+      system: 'raft',
+      profile: 'default',
+      mutant: null,
+      firstSeed: 0,
+      seeds: 24,
+      passed: 24,
+      failed: 0,
+      unknown: 0,
+      violations: [],
+      interrupted: false,
+    });
     expect(campaign.digest).toMatch(/^[0-9a-f]{32}$/);
     expect(Object.keys(campaign.sometimes).length).toBeGreaterThanOrEqual(12);
   });
@@ -27,8 +37,13 @@ describe('campaign', () => {
     expect(all.campaign.digest).toBe(first.campaign.digest);
     const replayed = await printed(found.replay, '--json', '--verify');
     expect(replayed.code).toBe(1);
-    expect(replayed.replay).toMatchObject({ verdict: 'violated', deterministic: true, firstDifference: null,
-      violation: { signature: found.signature }, expectation: { shown: true, sameDigest: true } });
+    expect(replayed.replay).toMatchObject({
+      verdict: 'violated',
+      deterministic: true,
+      firstDifference: null,
+      violation: { signature: found.signature },
+      expectation: { shown: true, sameDigest: true },
+    });
   });
 });
 

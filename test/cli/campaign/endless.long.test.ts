@@ -14,14 +14,15 @@ const endless = ['campaign', '--forever', '--break', 'commit-prior-term', '--shr
 
 async function rounds(out: string): Promise<readonly ListedCampaign[]> {
   const { code, stdout } = await whitewater('list', '--json', '--out', out);
-  return code === 0 ? JSON.parse(stdout) as readonly ListedCampaign[] : [];
+  return code === 0 ? (JSON.parse(stdout) as readonly ListedCampaign[]) : [];
 }
 
 /** Starts it, and interrupts it once so many rounds are over. */
 async function runRounds(count: number, out: string, ...args: readonly string[]): Promise<Ended> {
   const child = start(...args, '--out', out);
   const whole = ended(child);
-  while ((await rounds(out)).filter(({ status }) => status === 'ended').length < count && child.exitCode === null) await sleep(100);
+  while ((await rounds(out)).filter(({ status }) => status === 'ended').length < count && child.exitCode === null)
+    await sleep(100);
   child.kill('SIGINT');
   return whole;
 }
@@ -32,7 +33,9 @@ test('the profiles take turns, a new violation is reported once, and the campaig
   const args = [...endless, '--seeds', '4', '--on-violation', command];
   const first = await runRounds(2, out, ...args);
   expect(first.code).toBe(130);
-  expect(first.stdout).toMatch(/^campaign 1, default: 1 seed \(0 to 0\): NEW VIOLATION; ran [^]*\ncampaign 2, attacks: \d seeds? \(0 to \d\): [^]*\ncampaign 3, calm: 4 seeds \(0 to 3\): /m);
+  expect(first.stdout).toMatch(
+    /^campaign 1, default: 1 seed \(0 to 0\): NEW VIOLATION; ran [^]*\ncampaign 2, attacks: \d seeds? \(0 to \d\): [^]*\ncampaign 3, calm: 4 seeds \(0 to 3\): /m,
+  );
   const names = raftProfiles.filter(({ beyondModel }) => beyondModel !== true).map(({ name }) => name);
   await runRounds(names.length + 1, out, ...args);
   const all = await rounds(out);
@@ -44,7 +47,12 @@ test('the profiles take turns, a new violation is reported once, and the campaig
   const signatures = told().map((each) => each['WHITEWATER_SIGNATURE']);
   expect(new Set(signatures).size).toBe(signatures.length);
   const [found] = told();
-  expect(found).toMatchObject({ WHITEWATER_SYSTEM: 'raft', WHITEWATER_MUTANT: 'commit-prior-term', WHITEWATER_SEED: '0', WHITEWATER_CAMPAIGN: '1' });
+  expect(found).toMatchObject({
+    WHITEWATER_SYSTEM: 'raft',
+    WHITEWATER_MUTANT: 'commit-prior-term',
+    WHITEWATER_SEED: '0',
+    WHITEWATER_CAMPAIGN: '1',
+  });
   for (const name of ['CASE', 'SHRUNK']) expect(existsSync(found?.[`WHITEWATER_${name}`] ?? '')).toBe(true);
 });
 
@@ -76,10 +84,26 @@ test('a campaign that was killed while it reported a violation reports it again'
 test('a campaign whose budget for the day is used up waits, also if it is started again', async () => {
   const out = folder();
   for (const finished of [1, 0]) {
-    const child = start('campaign', '--forever', '--profile', 'calm', '--nodes', '3', '--daily-budget', '1s', '--heartbeat', '200ms', '--json', '--out', out);
+    const child = start(
+      'campaign',
+      '--forever',
+      '--profile',
+      'calm',
+      '--nodes',
+      '3',
+      '--daily-budget',
+      '1s',
+      '--heartbeat',
+      '200ms',
+      '--json',
+      '--out',
+      out,
+    );
     const whole = ended(child);
     let said = '';
-    child.stderr?.on('data', (data: Buffer) => { said += data.toString(); });
+    child.stderr?.on('data', (data: Buffer) => {
+      said += data.toString();
+    });
     while (!/Z ran \d+ s of 1 s today; the next round starts at midnight\n/.test(said)) await sleep(50);
     child.kill('SIGTERM');
     const { code, stdout } = await whole;

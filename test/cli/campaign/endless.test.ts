@@ -7,8 +7,23 @@ import { recorder } from '../../support/on-violation.ts';
 import { whitewater } from '../program.ts';
 
 test('--forever with --stop-on-first ends at the first new violation: exit 1', async () => {
-  const { code, stdout } = await whitewater('campaign', '--system', 'dist/systems/register/system.js', '--break', 'ack-before-sync', '--forever', '--stop-on-first',
-    '--seeds', '10', '--shrink-attempts', '0', '--jobs', '1', '--out', folder());
+  const { code, stdout } = await whitewater(
+    'campaign',
+    '--system',
+    'dist/systems/register/system.js',
+    '--break',
+    'ack-before-sync',
+    '--forever',
+    '--stop-on-first',
+    '--seeds',
+    '10',
+    '--shrink-attempts',
+    '0',
+    '--jobs',
+    '1',
+    '--out',
+    folder(),
+  );
   expect(code).toBe(1);
   expect(stdout).toMatch(/^campaign 1, default: 4 seeds \(0 to 3\): NEW VIOLATION; ran [^;]+ today\nVIOLATED /);
 });
@@ -26,7 +41,18 @@ test.each([
 });
 
 describe('--on-violation', () => {
-  const hostile = ['campaign', '--system', 'test/cli/systems/hostile.js', '--seeds', '2', '--shrink-attempts', '0', '--jobs', '1', '--json'];
+  const hostile = [
+    'campaign',
+    '--system',
+    'test/cli/systems/hostile.js',
+    '--seeds',
+    '2',
+    '--shrink-attempts',
+    '0',
+    '--jobs',
+    '1',
+    '--json',
+  ];
 
   test('describes a violation in the environment of the command, once, and no text of a run is executed', async () => {
     const { command, told } = recorder();

@@ -11,7 +11,18 @@ const guided = ['campaign', '--guided', '--json'];
 
 describe('a guided campaign', () => {
   test('gives the same bytes for any number of workers, over several generations', async () => {
-    const args = [...guided, ...register, '--break', 'ack-before-sync', '--seeds', '300', '--shrink-attempts', '0', '--out', folder()];
+    const args = [
+      ...guided,
+      ...register,
+      '--break',
+      'ack-before-sync',
+      '--seeds',
+      '300',
+      '--shrink-attempts',
+      '0',
+      '--out',
+      folder(),
+    ];
     const [one, three] = await Promise.all([whitewater(...args, '--jobs', '1'), whitewater(...args, '--jobs', '3')]);
     expect(timeless(three.campaign)).toEqual(timeless(one.campaign));
     expect(one.campaign).toMatchObject({ guided: true, generations: 3, seeds: 300 });
@@ -35,10 +46,13 @@ describe('a guided campaign', () => {
   });
 
   test('begins as the plain one, and goes on otherwise', async () => {
-    const digest = async (...args: readonly string[]): Promise<string> => (await whitewater(...args, ...register, '--json')).campaign.digest;
+    const digest = async (...args: readonly string[]): Promise<string> =>
+      (await whitewater(...args, ...register, '--json')).campaign.digest;
     const [plain, begun, further, plainFurther] = await Promise.all([
-      digest('campaign', '--seeds', '128'), digest('campaign', '--guided', '--seeds', '128'),
-      digest('campaign', '--guided', '--seeds', '130', '--from', '1'), digest('campaign', '--seeds', '130', '--from', '1'),
+      digest('campaign', '--seeds', '128'),
+      digest('campaign', '--guided', '--seeds', '128'),
+      digest('campaign', '--guided', '--seeds', '130', '--from', '1'),
+      digest('campaign', '--seeds', '130', '--from', '1'),
     ]);
     expect(begun).toBe(plain);
     expect(further).not.toBe(plainFurther);
@@ -46,14 +60,30 @@ describe('a guided campaign', () => {
 
   test('names what it found by its case, which replays as it was', async () => {
     const out = folder();
-    const args = [...guided, ...register, '--break', 'ack-before-sync', '--from', '3', '--seeds', '260', '--shrink-attempts', '0', '--out', out];
+    const args = [
+      ...guided,
+      ...register,
+      '--break',
+      'ack-before-sync',
+      '--from',
+      '3',
+      '--seeds',
+      '260',
+      '--shrink-attempts',
+      '0',
+      '--out',
+      out,
+    ];
     const { code, campaign } = await whitewater(...args);
     expect(code).toBe(1);
     const late = campaign.violations.at(-1);
     expect(late?.case).toMatch(/register-ack-before-sync-default-guided-3-run-\d+\.json$/);
     const replayed = await printed(late?.replay ?? '', '--json', '--verify');
-    expect(replayed.replay).toMatchObject({ deterministic: true, violation: { signature: late?.signature },
-      expectation: { shown: true, sameDigest: true } });
+    expect(replayed.replay).toMatchObject({
+      deterministic: true,
+      violation: { signature: late?.signature },
+      expectation: { shown: true, sameDigest: true },
+    });
     expect(caseNames(out)).toHaveLength(campaign.violations.length);
   });
 
@@ -68,7 +98,17 @@ describe('a guided campaign', () => {
 
   test('loses no run to a worker that dies, and saves those that it could not carry out', async () => {
     const out = folder();
-    const { code, campaign } = await whitewater(...guided, '--system', 'test/cli/systems/dying.js', '--seeds', '14', '--jobs', '2', '--out', out);
+    const { code, campaign } = await whitewater(
+      ...guided,
+      '--system',
+      'test/cli/systems/dying.js',
+      '--seeds',
+      '14',
+      '--jobs',
+      '2',
+      '--out',
+      out,
+    );
     expect(code).toBe(4);
     const { seeds, passed, unknown, undecided } = campaign;
     expect({ seeds, sum: passed + unknown }).toEqual({ seeds: 14, sum: 14 });
@@ -88,7 +128,9 @@ describe('a guided campaign', () => {
   test('tells a person that its numbers are of runs, and gives no command with a seed', async () => {
     const { stdout } = await whitewater('campaign', '--guided', ...register, '--seeds', '200');
     expect(stdout).toMatch(/^200 runs \(0 to 199\)/m);
-    expect(stdout).toMatch(/^guided: 2 generations, \d+ plans kept for mutation; runs are numbered, and their numbers are not seeds$/m);
+    expect(stdout).toMatch(
+      /^guided: 2 generations, \d+ plans kept for mutation; runs are numbered, and their numbers are not seeds$/m,
+    );
     expect(stdout).toMatch(/cannot be estimated/);
     expect(stdout).not.toMatch(/--seed /);
     expect(stdout).toMatch(/campaign --guided --system \S+ --from 200 --time 10m/);
@@ -104,12 +146,16 @@ describe('what a plain campaign covered', () => {
     expect(coverage?.newStatesByTenth.reduce((sum, found) => sum + found, 0)).toBe(coverage?.states);
     expect(coverage?.estimate?.chanceOfNew).toBeLessThan(0.5);
     const { stdout } = await whitewater('campaign', ...register, '--seeds', '300');
-    expect(stdout).toMatch(/^Different situations of the cluster: \d+\nnew ones in each tenth of the seeds:( \d+){10}\nThe last tenth of the seeds found \d+ new ones?; the next seed/m);
+    expect(stdout).toMatch(
+      /^Different situations of the cluster: \d+\nnew ones in each tenth of the seeds:( \d+){10}\nThe last tenth of the seeds found \d+ new ones?; the next seed/m,
+    );
   });
 
   test('names the goals that were never reached', async () => {
     const { campaign } = await whitewater('campaign', ...register, '--seeds', '2', '--json');
-    const missed = Object.entries(campaign.sometimes).filter(([, count]) => count === 0).map(([goal]) => goal);
+    const missed = Object.entries(campaign.sometimes)
+      .filter(([, count]) => count === 0)
+      .map(([goal]) => goal);
     expect(missed.length).toBeGreaterThan(0);
     expect(campaign.coverage?.goalsNeverReached).toEqual(missed);
   });

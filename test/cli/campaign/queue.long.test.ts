@@ -23,7 +23,9 @@ function worker({ url }: RedisServer): ChildProcess {
 /** How many results a campaign on this Redis has had: its list is emptied as they come. */
 async function seedsStored(out: string): Promise<number> {
   const { code, stdout } = await whitewater('list', '--json', '--out', out);
-  return code === 0 ? (JSON.parse(stdout) as readonly { readonly seeds: number }[]).reduce((sum, { seeds }) => sum + seeds, 0) : 0;
+  return code === 0
+    ? (JSON.parse(stdout) as readonly { readonly seeds: number }[]).reduce((sum, { seeds }) => sum + seeds, 0)
+    : 0;
 }
 
 afterAll(stopRedis);
@@ -38,7 +40,7 @@ describe.runIf(hasRedis)('a campaign over a queue', async () => {
     const out = folder();
     const [dying] = [worker(redis), worker(redis)];
     const campaign = ended(start(...ARGS, '--queue', redis.url, '--out', out));
-    await until(async () => await seedsStored(out) > 0);
+    await until(async () => (await seedsStored(out)) > 0);
     await killed(dying);
     const { code, campaign: result } = await campaign;
     expect(code).toBe(0);
@@ -50,7 +52,7 @@ describe.runIf(hasRedis)('a campaign over a queue', async () => {
     const out = folder();
     worker(redis);
     const child = start(...ARGS, '--queue', redis.url, '--out', out);
-    await until(async () => await seedsStored(out) > 0);
+    await until(async () => (await seedsStored(out)) > 0);
     await killed(child);
     const { campaign } = await whitewater('campaign', '--resume', 'last', '--queue', redis.url, '--json', '--out', out);
     expect(timeless(campaign)).toEqual(timeless(plain.campaign));
@@ -61,7 +63,7 @@ describe.runIf(hasRedis)('a campaign over a queue', async () => {
     const out = folder();
     worker(redis);
     const campaign = ended(start(...ARGS, '--queue', redis.url, '--out', out));
-    await until(async () => await seedsStored(out) > 0);
+    await until(async () => (await seedsStored(out)) > 0);
     await redis.restart(1500);
     const { code, stderr, campaign: result } = await campaign;
     expect(code).toBe(0);
@@ -74,7 +76,7 @@ describe.runIf(hasRedis)('a campaign over a queue', async () => {
     const out = folder();
     worker(redis);
     const campaign = ended(start(...ARGS, '--queue', redis.url, '--out', out));
-    await until(async () => await seedsStored(out) > 0);
+    await until(async () => (await seedsStored(out)) > 0);
     await redis.client.flushall();
     expect(timeless((await campaign).campaign)).toEqual(timeless(plain.campaign));
   });
@@ -93,12 +95,21 @@ describe.runIf(hasRedis)('a campaign over a queue', async () => {
     });
     const { Queue } = await import('bullmq');
     const queue = new Queue((meta ?? '').split(':')[1] ?? '', { connection: redis.client, prefix: 'whitewater' });
-    for (const job of ['nothing', { campaign: '../../etc/passwd', from: 0, count: 1 }, { campaign: (answers ?? '').split(':')[2], from: 0, count: 1e9 }]) await queue.add('seeds', job);
+    for (const job of [
+      'nothing',
+      { campaign: '../../etc/passwd', from: 0, count: 1 },
+      { campaign: (answers ?? '').split(':')[2], from: 0, count: 1e9 },
+    ])
+      await queue.add('seeds', job);
     await redis.client.rpush(answers ?? '', 'nothing', Buffer.from([31, 139, 8, 0]));
     // A result that lacks seeds, and workers that no machine could be.
-    await redis.client.rpush(answers ?? '', packAnswer({ from: 0, results: [{ type: 'broken', seed: 0, reason: 'a lie' }], wallMs: 1 }));
+    await redis.client.rpush(
+      answers ?? '',
+      packAnswer({ from: 0, results: [{ type: 'broken', seed: 0, reason: 'a lie' }], wallMs: 1 }),
+    );
     const [seconds] = await redis.client.time();
-    for (const member of ['bogus', 'x Infinity', 'x 1e9']) await redis.client.zadd(`whitewater:workers:${(meta ?? '').split(':')[1] ?? ''}`, Number(seconds) + 5, member);
+    for (const member of ['bogus', 'x Infinity', 'x 1e9'])
+      await redis.client.zadd(`whitewater:workers:${(meta ?? '').split(':')[1] ?? ''}`, Number(seconds) + 5, member);
     const { code, stderr, campaign: result } = await campaign;
     expect(code).toBe(0);
     expect(stderr).toMatch(/a result in the queue is not valid; its seeds are run again/);
@@ -114,12 +125,26 @@ describe.runIf(hasRedis)('a campaign over a queue', async () => {
     const redis = await startRedis();
     worker(redis);
     worker(redis);
-    const args = ['campaign', '--guided', '--nodes', '3', '--break', 'commit-prior-term', '--seeds', '160', '--shrink-attempts', '0', '--json'];
+    const args = [
+      'campaign',
+      '--guided',
+      '--nodes',
+      '3',
+      '--break',
+      'commit-prior-term',
+      '--seeds',
+      '160',
+      '--shrink-attempts',
+      '0',
+      '--json',
+    ];
     const [out, alone] = [folder(), folder()];
     const one = await whitewater(...args, '--queue', redis.url, '--out', out);
     const other = await whitewater(...args, '--out', alone);
     expect(one.code).toBe(1);
-    expect(JSON.stringify(timeless(one.campaign)).replaceAll(out, alone)).toBe(JSON.stringify(timeless(other.campaign)));
+    expect(JSON.stringify(timeless(one.campaign)).replaceAll(out, alone)).toBe(
+      JSON.stringify(timeless(other.campaign)),
+    );
   });
 
   test('never puts more into the queue than its workers have to do', async () => {
@@ -134,7 +159,10 @@ describe.runIf(hasRedis)('a campaign over a queue', async () => {
     const { code, stderr } = await whole;
     expect(code).toBe(130);
     expect(stderr).toMatch(/no workers are connected; start one or more, on any machine: /);
-    expect([...await redis.client.keys('whitewater:campaign:*'), ...await redis.client.keys('whitewater:answers:*')]).toEqual([]);
+    expect([
+      ...(await redis.client.keys('whitewater:campaign:*')),
+      ...(await redis.client.keys('whitewater:answers:*')),
+    ]).toEqual([]);
     expect(await redis.client.llen(wait)).toBe(0);
   });
 });
@@ -142,10 +170,21 @@ describe.runIf(hasRedis)('a campaign over a queue', async () => {
 describe.runIf(hasRedis)('a worker', () => {
   test('a campaign ends when its time is up, though no worker is there', async () => {
     const { url } = await startRedis();
-    const { code, campaign, stderr } = await whitewater('campaign', '--time', '1s', '--queue', url, '--json', '--out', folder());
+    const { code, campaign, stderr } = await whitewater(
+      'campaign',
+      '--time',
+      '1s',
+      '--queue',
+      url,
+      '--json',
+      '--out',
+      folder(),
+    );
     expect(code).toBe(5);
     expect(campaign).toMatchObject({ seeds: 0, interrupted: false });
-    expect(stderr).toMatch(/no workers are connected; start one or more, on any machine: \S+ \S+ worker --queue redis:/);
+    expect(stderr).toMatch(
+      /no workers are connected; start one or more, on any machine: \S+ \S+ worker --queue redis:/,
+    );
   });
 
   test.each(['is gone', 'has stopped answering'])('ends when it is told to, though Redis %s', async (what) => {

@@ -18,18 +18,33 @@ function as(user: string, { url }: RedisServer): string {
 
 describe.runIf(hasRedis)('with a Redis', () => {
   let redis: RedisServer;
-  beforeAll(async () => { redis = await startRedis(); });
+  beforeAll(async () => {
+    redis = await startRedis();
+  });
 
   /** The permissions of docs/distributed.md, with changes. */
   async function allow(user: string, ...changes: readonly string[]): Promise<string> {
-    await redis.client.acl('SETUSER', user, 'on', '>secret', '~whitewater:*', '+@all', '-@dangerous', '-@admin', '+info', ...changes);
+    await redis.client.acl(
+      'SETUSER',
+      user,
+      'on',
+      '>secret',
+      '~whitewater:*',
+      '+@all',
+      '-@dangerous',
+      '-@admin',
+      '+info',
+      ...changes,
+    );
     return as(user, redis);
   }
 
   test('a worker runs the seeds of a campaign, and ends on SIGTERM', async () => {
     const url = await allow('documented');
     // The entry point of a container, as docs/distributed.md has it.
-    const child = spawn(process.execPath, ['bin/whitewater.js', 'worker', '--queue', url, '--jobs', '1'], { cwd: root });
+    const child = spawn(process.execPath, ['bin/whitewater.js', 'worker', '--queue', url, '--jobs', '1'], {
+      cwd: root,
+    });
     const worker = ended(child);
     const { code: campaignCode, campaign } = await whitewater(...CAMPAIGN, '--queue', url, '--out', folder());
     expect(campaignCode).toBe(0);
@@ -41,7 +56,15 @@ describe.runIf(hasRedis)('with a Redis', () => {
   });
 
   test('a system from a file is refused: exit 2', async () => {
-    const { code, stderr } = await whitewater('campaign', '--system', 'dist/systems/register/system.js', '--queue', redis.url, '--out', folder());
+    const { code, stderr } = await whitewater(
+      'campaign',
+      '--system',
+      'dist/systems/register/system.js',
+      '--queue',
+      redis.url,
+      '--out',
+      folder(),
+    );
     expect(code).toBe(2);
     expect(stderr).toMatch(/--queue.*system\.js/);
   });
@@ -53,13 +76,19 @@ describe.runIf(hasRedis)('with a Redis', () => {
     const { code, stderr } = await whitewater('worker', '--queue', redis.url, '--jobs', '1');
     await redis.client.zrem('whitewater:campaigns', member);
     expect(code).toBe(2);
-    expect(stderr).toMatch(/different versions, systems or mutants \(seeds-\d+\.\d+\.\d+-\w+ here, seeds-9\.9\.9-\\n::error:: there\)/);
+    expect(stderr).toMatch(
+      /different versions, systems or mutants \(seeds-\d+\.\d+\.\d+-\w+ here, seeds-9\.9\.9-\\n::error:: there\)/,
+    );
   });
 
   describe('a command that is refused ends the campaign and the worker with the reason: exit 4', () => {
     function expectRefused({ code, stderr }: Ended, command: string): void {
       expect(code).toBe(4);
-      expect(stderr).toMatch(new RegExp(`--queue redis://[\\w-]+:\\*\\*\\*@[\\d.:]+: this user may not run a command that is needed; .*${command}`));
+      expect(stderr).toMatch(
+        new RegExp(
+          `--queue redis://[\\w-]+:\\*\\*\\*@[\\d.:]+: this user may not run a command that is needed; .*${command}`,
+        ),
+      );
       expect(stderr).not.toMatch(/secret|bug/);
     }
 
@@ -91,7 +120,7 @@ describe.runIf(hasRedis)('with a Redis', () => {
   });
 });
 
-describe.runIf(hasRedis)('a Redis that can\'t be used is refused', () => {
+describe.runIf(hasRedis)("a Redis that can't be used is refused", () => {
   async function expectRefused(url: string, code: number, message: RegExp): Promise<void> {
     for (const args of [['campaign', '--seeds', '3', '--out', folder()], ['worker']]) {
       const result = await whitewater(...args, '--queue', url, '--json');
@@ -111,7 +140,11 @@ describe.runIf(hasRedis)('a Redis that can\'t be used is refused', () => {
     const stopped = await startRedis();
     await stopped.stop();
     const { host } = new URL(stopped.url);
-    await expectRefused(`redis://user:secret@${host}`, 4, /--queue redis:\/\/user:\*\*\*@[\d.:]+: no Redis server answers/);
+    await expectRefused(
+      `redis://user:secret@${host}`,
+      4,
+      /--queue redis:\/\/user:\*\*\*@[\d.:]+: no Redis server answers/,
+    );
     await expectRefused(`redis://secret@${host}`, 4, /--queue redis:\/\/\*\*\*@[\d.:]+: no Redis server answers/);
     await expectRefused(`redis://${host}?password=secret`, 4, /--queue redis:\/\/[\d.:]+: no Redis server answers/);
   });

@@ -51,27 +51,70 @@ describe('--reporter', () => {
   test('writes files in addition to the text, one for each reporter in their order', async () => {
     const path = folder();
     const [xml, json] = [join(path, 'new', 'a.xml'), join(path, 'a.json')];
-    const { stdout, campaign } = await whitewater(...FEW_SEEDS, '--out', folder(), '--json', '--reporter', 'junit', '--reporter', 'json', '--reporter-file', xml, '--reporter-file', json);
+    const { stdout, campaign } = await whitewater(
+      ...FEW_SEEDS,
+      '--out',
+      folder(),
+      '--json',
+      '--reporter',
+      'junit',
+      '--reporter',
+      'json',
+      '--reporter-file',
+      xml,
+      '--reporter-file',
+      json,
+    );
     expect(readFileSync(xml, 'utf8')).toContain(`value="${campaign.digest}"`);
     expect(readFileSync(json, 'utf8')).toBe(stdout);
   });
 
   test('reports scenarios, cases and mutants', async () => {
     const { path } = await foundIn();
-    const scenario = await whitewater('scenario', 'run', 'figure-8', '--break', 'commit-prior-term', '--reporter', 'github');
+    const scenario = await whitewater(
+      'scenario',
+      'run',
+      'figure-8',
+      '--break',
+      'commit-prior-term',
+      '--reporter',
+      'github',
+    );
     expect(scenario.stdout).toMatch(/^::error title=scenarios\.commit-prior-term%3A figure-8::/);
     const corpus = await whitewater('replay', path, '--reporter', 'github');
     expect(corpus.stdout).toMatch(/^::notice title=replay [^:]*::\d+ cases?, all as expected\n$/);
     const one = await whitewater('replay', join(path, caseNames(path)[0] ?? ''), '--reporter', 'github');
     expect(one.stdout).toMatch(/^::error title=raft%2C broken by commit-prior-term%3A commit-is-justified/);
-    const mutants = await whitewater('mutants', 'no-uptodate', '--trials', '1', '--controls', '0', '--out', folder(), '--quiet', '--reporter', 'junit');
+    const mutants = await whitewater(
+      'mutants',
+      'no-uptodate',
+      '--trials',
+      '1',
+      '--controls',
+      '0',
+      '--out',
+      folder(),
+      '--quiet',
+      '--reporter',
+      'junit',
+    );
     expect(mutants.stdout).toContain('<testcase name="no-uptodate" classname="mutants.');
   });
 
   test('fails if it cannot write its file', async () => {
     const path = folder();
     writeFileSync(join(path, 'taken'), '');
-    const { code, stderr } = await whitewater('campaign', '--seeds', '1', '--out', path, '--reporter', 'junit', '--reporter-file', join(path, 'taken', 'below'));
+    const { code, stderr } = await whitewater(
+      'campaign',
+      '--seeds',
+      '1',
+      '--out',
+      path,
+      '--reporter',
+      'junit',
+      '--reporter-file',
+      join(path, 'taken', 'below'),
+    );
     expect(code).toBe(4);
     expect(stderr).toContain('below');
   });

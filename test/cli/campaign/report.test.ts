@@ -8,17 +8,29 @@ import { caseNames, folder, timeless, whitewater } from '../program.ts';
 
 describe('campaign --html', () => {
   test('leaves a record with the document of --json and the settings', async () => {
-    const { path, ended: { campaign } } = await foundIn();
+    const {
+      path,
+      ended: { campaign },
+    } = await foundIn();
     const { summary, figures, settings } = recordIn(path);
     expect(timeless(summary)).toEqual(timeless(campaign));
     expect(settings).toMatchObject({ seeds: 3, from: 0, stopAt: 'rule' });
     expect(figures.runs).toBe(3);
-    expect(figures.distributions.map(({ name }) => name)).toEqual(expect.arrayContaining(['events', 'elections won', 'time without a leader']));
+    expect(figures.distributions.map(({ name }) => name)).toEqual(
+      expect.arrayContaining(['events', 'elections won', 'time without a leader']),
+    );
     expect(figures.situations.at(-1)).toEqual([3, campaign.coverage?.states]);
   });
 
   test('makes the pages of the campaign and of its cases', async () => {
-    const { path, ended: { campaign: { violations: [found] } } } = await foundIn();
+    const {
+      path,
+      ended: {
+        campaign: {
+          violations: [found],
+        },
+      },
+    } = await foundIn();
     const page = readFileSync(join(path, 'index.html'), 'utf8');
     expect(page).toContain(`<h3>${found?.message ?? 'nothing'}</h3>`);
     for (const name of caseNames(path)) {
@@ -54,7 +66,11 @@ describe('report', () => {
     expect(readFileSync(join(path, 'index.html'), 'utf8')).toBe('mine');
     const { code, stdout, stderr } = await whitewater('report', path, '--force', '--json');
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-    expect(pagesOf(stdout)).toEqual(readdirSync(path).filter((name) => name.endsWith('.html')).map((name) => join(path, name)));
+    expect(pagesOf(stdout)).toEqual(
+      readdirSync(path)
+        .filter((name) => name.endsWith('.html'))
+        .map((name) => join(path, name)),
+    );
     expect(readFileSync(join(path, 'index.html'), 'utf8')).toContain('<!doctype html>');
   });
 
@@ -72,10 +88,16 @@ describe('report', () => {
   test('refuses a record of a later version, a damaged record, an empty folder, a file and a missing folder', async () => {
     const [newer, damaged, empty] = [await copyOf(), await copyOf(), folder()];
     writeFileSync(join(newer, 'campaign.json'), JSON.stringify({ ...recordIn(newer), formatVersion: 9 }));
-    writeFileSync(join(damaged, 'campaign.json'), JSON.stringify({ ...recordIn(damaged), summary: { ...recordIn(damaged).summary, seeds: 'many' } }));
+    writeFileSync(
+      join(damaged, 'campaign.json'),
+      JSON.stringify({ ...recordIn(damaged), summary: { ...recordIn(damaged).summary, seeds: 'many' } }),
+    );
     const refusals: readonly (readonly [string, RegExp])[] = [
-      [newer, /later version.*format 9/], [damaged, /campaign\.json: summary\.seeds .*"many"/],
-      [empty, /nothing to report/], [join(newer, caseNames(newer)[0] ?? ''), /is a file.*replay/s], [join(empty, 'none'), /there is no such file or folder/],
+      [newer, /later version.*format 9/],
+      [damaged, /campaign\.json: summary\.seeds .*"many"/],
+      [empty, /nothing to report/],
+      [join(newer, caseNames(newer)[0] ?? ''), /is a file.*replay/s],
+      [join(empty, 'none'), /there is no such file or folder/],
     ];
     for (const [path, message] of refusals) {
       const { code, stderr, stdout } = await whitewater('report', path);
@@ -106,17 +128,38 @@ describe('before the first seed, campaign refuses', () => {
     expect({ code, stderr }).toMatchObject({ code: 2, stderr: expect.stringContaining('is a file') as string });
   });
 
-  test.each(['campaign.json', 'result.json', 'index.html'])('%s in the folder of cases as the file of a reporter', async (name) => {
-    const out = folder();
-    const { code, stderr } = await whitewater('campaign', '--seeds', '2', '--out', out, '--reporter', 'json', '--reporter-file', join(out, name));
-    expect(code).toBe(2);
-    expect(stderr).toContain(name);
-  });
+  test.each(['campaign.json', 'result.json', 'index.html'])(
+    '%s in the folder of cases as the file of a reporter',
+    async (name) => {
+      const out = folder();
+      const { code, stderr } = await whitewater(
+        'campaign',
+        '--seeds',
+        '2',
+        '--out',
+        out,
+        '--reporter',
+        'json',
+        '--reporter-file',
+        join(out, name),
+      );
+      expect(code).toBe(2);
+      expect(stderr).toContain(name);
+    },
+  );
 
   test('a folder as the file of a reporter', async () => {
     const path = folder();
     mkdirSync(join(path, 'taken'));
-    const { code, stderr } = await whitewater('campaign', '--seeds', '1', '--reporter', 'junit', '--reporter-file', join(path, 'taken'));
+    const { code, stderr } = await whitewater(
+      'campaign',
+      '--seeds',
+      '1',
+      '--reporter',
+      'junit',
+      '--reporter-file',
+      join(path, 'taken'),
+    );
     expect({ code, stderr }).toMatchObject({ code: 2, stderr: expect.stringContaining('is a folder') as string });
   });
 
@@ -124,8 +167,19 @@ describe('before the first seed, campaign refuses', () => {
     const refusals: readonly (readonly (string | RegExp)[])[] = [
       [/standard output/, '--json', '--reporter', 'junit'],
       [/give one file for each reporter/, '--reporter', 'junit', '--reporter', 'github'],
-      [/standard output/, '--reporter', 'junit', '--reporter', 'github', '--reporter-file', '-', '--reporter-file', '-'],
-      [/--reporter/, '--reporter-file', 'x'], [/junit, json, github/, '--reporter', 'xml'],
+      [
+        /standard output/,
+        '--reporter',
+        'junit',
+        '--reporter',
+        'github',
+        '--reporter-file',
+        '-',
+        '--reporter-file',
+        '-',
+      ],
+      [/--reporter/, '--reporter-file', 'x'],
+      [/junit, json, github/, '--reporter', 'xml'],
       [/the same file/, '--reporter', 'junit', '--reporter', 'json', '--reporter-file', 'x', '--reporter-file', 'x'],
     ];
     for (const [message, ...args] of refusals) {
@@ -135,7 +189,11 @@ describe('before the first seed, campaign refuses', () => {
     }
   });
 
-  test.each([['replay', '--seed', '1', '--html', ''], ['experiment', 'timing', '--csv='], ['campaign', '--out', '']])('an empty value: %s %s', async (...words) => {
+  test.each([
+    ['replay', '--seed', '1', '--html', ''],
+    ['experiment', 'timing', '--csv='],
+    ['campaign', '--out', ''],
+  ])('an empty value: %s %s', async (...words) => {
     const { code, stderr } = await whitewater(...words);
     expect({ code, stderr }).toMatchObject({ code: 2, stderr: expect.stringContaining('empty value') as string });
   });

@@ -12,10 +12,26 @@ import { caseNames, type Ended, timeless, whitewater } from '../program.ts';
 
 const failing = failingSeeds({ mutant: 'ack-before-sync', system: registerSystem }, 40);
 /** A failing seed that is followed by 30 others. */
-const FROM = present(failing.find((seed, i) => (failing[i + 1] ?? 0) > seed + 30), 'such a seed');
+const FROM = present(
+  failing.find((seed, i) => (failing[i + 1] ?? 0) > seed + 30),
+  'such a seed',
+);
 /** Finds one violation, in the first shard. */
-const BROKEN = ['campaign', '--system', 'dist/systems/register/system.js', '--break', 'ack-before-sync', '--from', String(FROM), '--seeds', '30',
-  '--shrink-attempts', '5', '--jobs', '1'];
+const BROKEN = [
+  'campaign',
+  '--system',
+  'dist/systems/register/system.js',
+  '--break',
+  'ack-before-sync',
+  '--from',
+  String(FROM),
+  '--seeds',
+  '30',
+  '--shrink-attempts',
+  '5',
+  '--jobs',
+  '1',
+];
 
 /** As if all cases had been saved in one place. */
 function placeless({ campaign }: Ended, ...folders: readonly string[]): unknown {
@@ -54,7 +70,13 @@ describe('a campaign in three shards', () => {
     await refused(/shard 2\/3 is missing; add the folder that contains it/, others);
     const copy = folder();
     cpSync(second, copy, { recursive: true });
-    await refused(new RegExp(`shard 2/3, campaign 1 in \\S+ and shard 2/3, campaign 1 in \\S+ overlap: both ran seed ${FROM + 10}; name each shard once`), second, copy);
+    await refused(
+      new RegExp(
+        `shard 2/3, campaign 1 in \\S+ and shard 2/3, campaign 1 in \\S+ overlap: both ran seed ${FROM + 10}; name each shard once`,
+      ),
+      second,
+      copy,
+    );
     const store = new DatabaseSync(join(copy, 'whitewater.db'));
     store.exec("UPDATE campaigns SET settings = json_set(settings, '$.nodes', 3)");
     store.close();
@@ -65,13 +87,24 @@ describe('a campaign in three shards', () => {
   test('compares with another: what is new is listed, and only that fails', async () => {
     const worse = await whitewater('compare', second, whole);
     expect(worse.code).toBe(1);
-    expect(worse.stdout).toMatch(/^1 NEW\nbefore {2}campaign 1 in \S+: 10 seeds of register broken by ack-before-sync, default, shard 2\/3, version/);
-    expect(worse.stdout).toMatch(/\nNew\nbefore +after +class +signature\n0 in 10 +1 in 30 +outcome +[^\n]*\n {2}replay: node \S+ replay \S+/);
+    expect(worse.stdout).toMatch(
+      /^1 NEW\nbefore {2}campaign 1 in \S+: 10 seeds of register broken by ack-before-sync, default, shard 2\/3, version/,
+    );
+    expect(worse.stdout).toMatch(
+      /\nNew\nbefore +after +class +signature\n0 in 10 +1 in 30 +outcome +[^\n]*\n {2}replay: node \S+ replay \S+/,
+    );
     const better = await whitewater('compare', whole, second);
     expect(better.code).toBe(0);
-    expect(better.stdout).toMatch(/^NOTHING NEW\n[^]*\nGone\nbefore +after +by chance +class +signature\n1 in 30 +0 in 10 +75 % +outcome/);
+    expect(better.stdout).toMatch(
+      /^NOTHING NEW\n[^]*\nGone\nbefore +after +by chance +class +signature\n1 in 30 +0 in 10 +75 % +outcome/,
+    );
     const json = await whitewater('compare', whole, `${second}#1`, '--json');
-    expect(JSON.parse(json.stdout)).toMatchObject({ before: { shard: null }, after: { shard: '2/3' }, new: [], gone: [{ class: 'outcome' }] });
+    expect(JSON.parse(json.stdout)).toMatchObject({
+      before: { shard: null },
+      after: { shard: '2/3' },
+      new: [],
+      gone: [{ class: 'outcome' }],
+    });
   });
 });
 

@@ -34,19 +34,37 @@ describe('a campaign that was killed', () => {
     const continued = await whitewater('campaign', '--resume', 'last', '--json', '--out', out);
     const one = await whitewater(...command, '--out', whole);
     expect(continued.code).toBe(one.code);
-    expect(JSON.stringify(timeless(continued.campaign)).replaceAll(out, whole)).toBe(JSON.stringify(timeless(one.campaign)));
+    expect(JSON.stringify(timeless(continued.campaign)).replaceAll(out, whole)).toBe(
+      JSON.stringify(timeless(one.campaign)),
+    );
     expect(figuresIn(out)).toEqual(figuresIn(whole));
     expect(caseNames(out)).toEqual(caseNames(whole));
     expect(before).toMatchObject({ id: 1, status: 'running' });
     return one.campaign;
   }
 
-  test.each([['register', 1], ['register', 60], ['raft', 25]] as const)('%s at run %i continues to the same result', async (base, run) => {
-    expect(await continuesAsOne(mortalSystem(base, run), '--nodes', '3', '--seeds', '60')).toMatchObject({ seeds: 60, passed: 60 });
+  test.each([
+    ['register', 1],
+    ['register', 60],
+    ['raft', 25],
+  ] as const)('%s at run %i continues to the same result', async (base, run) => {
+    expect(await continuesAsOne(mortalSystem(base, run), '--nodes', '3', '--seeds', '60')).toMatchObject({
+      seeds: 60,
+      passed: 60,
+    });
   });
 
   test('while it shrank a case shrinks the rest', async () => {
-    const args = ['--break', 'commit-prior-term', '--from', String(failingSeed(RARE_SIGNATURE) - 2), '--seeds', '3', '--shrink-attempts', '30'];
+    const args = [
+      '--break',
+      'commit-prior-term',
+      '--from',
+      String(failingSeed(RARE_SIGNATURE) - 2),
+      '--seeds',
+      '3',
+      '--shrink-attempts',
+      '30',
+    ];
     // The threads that shrink count their own runs.
     const campaign = await continuesAsOne(mortalSystem('raft', 20), ...args);
     expect(campaign.signatures.filter(({ shrunk }) => shrunk !== null)).toHaveLength(2);
@@ -65,13 +83,17 @@ describe('--continue', () => {
     const first = await whitewater(...args, '15');
     expect((await whitewater(...args, '15')).campaign).toEqual(first.campaign);
     expect((await whitewater(...args, '20')).campaign).toMatchObject({ seeds: 20, passed: 20 });
-    expect(await listed(out)).toMatchObject([{ id: 1, status: 'ended', seeds: 15 }, { id: 2, status: 'ended', seeds: 20 }]);
+    expect(await listed(out)).toMatchObject([
+      { id: 1, status: 'ended', seeds: 15 },
+      { id: 2, status: 'ended', seeds: 20 },
+    ]);
   });
 
   test('starts a new campaign if the program failed on all seeds of the old one', async () => {
     const [out, system] = [folder(), join(folder(), 'mine.mjs')];
-    const broken = `import { registerSystem } from '${join(root, 'dist/systems/register/system.js')}';\nexport const system = { ...registerSystem, name: 'mine', swarm: {\n`
-      + '  ...registerSystem.swarm, settings: () => { throw new Error("not yet"); } } };';
+    const broken =
+      `import { registerSystem } from '${join(root, 'dist/systems/register/system.js')}';\nexport const system = { ...registerSystem, name: 'mine', swarm: {\n` +
+      '  ...registerSystem.swarm, settings: () => { throw new Error("not yet"); } } };';
     const args = ['campaign', '--system', system, '--seeds', '80', '--continue', '--json', '--out', out];
     writeFileSync(system, broken);
     const first = await spawned(...args);
@@ -86,17 +108,33 @@ describe('--continue', () => {
 
 test('--resume of a campaign that --stop-on-first ended runs nothing more', async () => {
   const out = folder();
-  const first = await whitewater('campaign', '--break', 'no-uptodate', '--stop-on-first', '--shrink-attempts', '0', '--json', '--out', out, '--seeds', '100');
+  const first = await whitewater(
+    'campaign',
+    '--break',
+    'no-uptodate',
+    '--stop-on-first',
+    '--shrink-attempts',
+    '0',
+    '--json',
+    '--out',
+    out,
+    '--seeds',
+    '100',
+  );
   expect((await whitewater('campaign', '--resume', '1', '--json', '--out', out)).campaign).toEqual(first.campaign);
 });
 
 describe('several campaigns in one folder', () => {
   test('write at once and lose nothing, also if there was no store yet', async () => {
     const out = folder();
-    const all = await Promise.all(Array.from({ length: 3 }, async () => spawned('campaign', ...register, '--seeds', '100', '--json', '--out', out)));
+    const all = await Promise.all(
+      Array.from({ length: 3 }, async () => spawned('campaign', ...register, '--seeds', '100', '--json', '--out', out)),
+    );
     expect(all.map(({ code, stderr }) => ({ code, stderr }))).toEqual(all.map(() => ({ code: 0, stderr: '' })));
     const rows = await listed(out);
-    expect(rows.map(({ id, status, seeds }) => ({ id, status, seeds }))).toEqual(all.map((_, i) => ({ id: i + 1, status: 'ended', seeds: 100 })));
+    expect(rows.map(({ id, status, seeds }) => ({ id, status, seeds }))).toEqual(
+      all.map((_, i) => ({ id: i + 1, status: 'ended', seeds: 100 })),
+    );
     expect(new Set([...rows, ...all.map((each) => each.campaign)].map(({ digest }) => digest)).size).toBe(1);
   });
 
@@ -105,7 +143,9 @@ describe('several campaigns in one folder', () => {
     for (let round = 0; round < 5; round++) {
       const out = join(folder(), 'a', 'b');
       const args = ['--input-type=module', '-e', script, join(root, 'dist/campaign/store/store.js'), out];
-      const ends = await Promise.all(Array.from({ length: 4 }, async () => promisify(execFile)(process.execPath, args)));
+      const ends = await Promise.all(
+        Array.from({ length: 4 }, async () => promisify(execFile)(process.execPath, args)),
+      );
       expect(ends.map(({ stderr }) => stderr)).toEqual(['', '', '', '']);
     }
   });
@@ -146,17 +186,24 @@ test('a store that another program has locked is waited for, and then refused: e
   expect(await listed(out)).toHaveLength(1);
 });
 
-test.runIf(process.platform === 'linux')('a full disk keeps what was stored before, and the campaign continues once there is space', async () => {
-  const out = folder();
-  const args = ['campaign', '--nodes', '3', '--seeds', '50', '--json', '--out', out];
-  const full = spawnSync('bash', ['-c', 'ulimit -f 150; exec "$0" dist/cli/main.js "$@"', process.execPath, ...args], { encoding: 'utf8' });
-  expect(full.status).toBe(4);
-  expect(full.stderr).toMatch(/whitewater\.db: .*the results stored so far are intact/);
-  const { seeds, error } = JSON.parse(full.stdout) as CampaignSummary;
-  expect(error).toMatch(/the results stored so far are intact/);
-  const [row] = await listed(out);
-  expect(row?.seeds).toBeLessThanOrEqual(seeds);
-  const resumed = await whitewater('campaign', '--resume', '1', '--json', '--out', out);
-  const whole = await whitewater(...args.slice(0, -1), folder());
-  expect(timeless(resumed.campaign)).toEqual(timeless(whole.campaign));
-});
+test.runIf(process.platform === 'linux')(
+  'a full disk keeps what was stored before, and the campaign continues once there is space',
+  async () => {
+    const out = folder();
+    const args = ['campaign', '--nodes', '3', '--seeds', '50', '--json', '--out', out];
+    const full = spawnSync(
+      'bash',
+      ['-c', 'ulimit -f 150; exec "$0" dist/cli/main.js "$@"', process.execPath, ...args],
+      { encoding: 'utf8' },
+    );
+    expect(full.status).toBe(4);
+    expect(full.stderr).toMatch(/whitewater\.db: .*the results stored so far are intact/);
+    const { seeds, error } = JSON.parse(full.stdout) as CampaignSummary;
+    expect(error).toMatch(/the results stored so far are intact/);
+    const [row] = await listed(out);
+    expect(row?.seeds).toBeLessThanOrEqual(seeds);
+    const resumed = await whitewater('campaign', '--resume', '1', '--json', '--out', out);
+    const whole = await whitewater(...args.slice(0, -1), folder());
+    expect(timeless(resumed.campaign)).toEqual(timeless(whole.campaign));
+  },
+);

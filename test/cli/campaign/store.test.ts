@@ -18,7 +18,22 @@ let campaign: Promise<{ readonly out: string; readonly ended: Ended }> | undefin
 async function stored(): Promise<{ readonly out: string; readonly ended: Ended }> {
   campaign ??= (async () => {
     const out = folder();
-    return { out, ended: await whitewater('campaign', ...register, '--break', 'ack-before-sync', '--seeds', '30', '--shrink-attempts', '5', '--json', '--out', out) };
+    return {
+      out,
+      ended: await whitewater(
+        'campaign',
+        ...register,
+        '--break',
+        'ack-before-sync',
+        '--seeds',
+        '30',
+        '--shrink-attempts',
+        '5',
+        '--json',
+        '--out',
+        out,
+      ),
+    };
   })();
   const { out, ended } = await campaign;
   const copy = folder();
@@ -40,14 +55,30 @@ async function listed(out: string): Promise<readonly ListedCampaign[]> {
 
 test('a campaign that was killed is listed as unfinished, and continues to the result of one that was not', async () => {
   const out = folder();
-  const args = ['campaign', '--system', mortalSystem('register', 40), '--seeds', '80', '--jobs', '1', '--json', '--continue'];
+  const args = [
+    'campaign',
+    '--system',
+    mortalSystem('register', 40),
+    '--seeds',
+    '80',
+    '--jobs',
+    '1',
+    '--json',
+    '--continue',
+  ];
   expect(await spawned(...args, '--out', out)).toMatchObject({ code: null, stdout: '' });
   const [row] = await listed(out);
   expect(row).toMatchObject({ id: 1, status: 'running', system: 'mortal', profile: 'default' });
   expect(row?.seeds).toBeGreaterThan(0);
   expect(row?.seeds).toBeLessThan(80);
-  expect((await whitewater('list', '--out', out)).stdout).toMatch(/ 1 .* unfinished .*\n[^]*campaign --resume 1 --out /);
-  expect((await whitewater('show', '--json', '--out', out)).campaign).toMatchObject({ seeds: row?.seeds, digest: row?.digest, interrupted: true });
+  expect((await whitewater('list', '--out', out)).stdout).toMatch(
+    / 1 .* unfinished .*\n[^]*campaign --resume 1 --out /,
+  );
+  expect((await whitewater('show', '--json', '--out', out)).campaign).toMatchObject({
+    seeds: row?.seeds,
+    digest: row?.digest,
+    interrupted: true,
+  });
   const continued = await whitewater(...args, '--out', out);
   const whole = await whitewater(...args, '--out', folder());
   expect(whole.campaign).toMatchObject({ seeds: 80, passed: 80 });
@@ -68,7 +99,9 @@ describe('--resume', () => {
     inSql(out, "UPDATE outcomes SET digest = 'ffffffffffffffff'");
     const changed = await whitewater('campaign', '--resume', '1', '--out', out);
     expect(changed).toMatchObject({ code: 2, stdout: '' });
-    expect(changed.stderr).toMatch(/--resume 1: the program or its system has changed since.*start a new campaign with the same options/);
+    expect(changed.stderr).toMatch(
+      /--resume 1: the program or its system has changed since.*start a new campaign with the same options/,
+    );
     inSql(out, "UPDATE campaigns SET program_version = '0.0.1'");
     const older = await whitewater('campaign', '--resume', '1', '--out', out);
     expect(older).toMatchObject({ code: 2, stdout: '' });
@@ -79,7 +112,9 @@ describe('--resume', () => {
     const { out } = await stored();
     const store = new DatabaseSync(join(out, 'whitewater.db'));
     const sign = store.prepare("UPDATE campaigns SET status = 'running', owner = ?, updated = ?");
-    const signNow = (): void => { sign.run(`${hostname()} ${process.ppid}`, new Date().toISOString()); };
+    const signNow = (): void => {
+      sign.run(`${hostname()} ${process.ppid}`, new Date().toISOString());
+    };
     signNow();
     const timer = setInterval(signNow, 20);
     const { code, stderr } = await whitewater('campaign', '--resume', '1', '--out', out);
@@ -124,7 +159,11 @@ describe('a store that cannot be used', () => {
   test('because a later version has written it: exit 2', async () => {
     const { out } = await stored();
     inSql(out, 'PRAGMA user_version = 99');
-    await refused(out, 2, /was written by a later version of this program \(format 99; this version supports up to 1\); use that version/);
+    await refused(
+      out,
+      2,
+      /was written by a later version of this program \(format 99; this version supports up to 1\); use that version/,
+    );
   });
 
   test('because it belongs to another program, and leaves it unchanged: exit 2', async () => {
@@ -140,7 +179,9 @@ describe('a store that cannot be used', () => {
     for (const args of [['list'], ['show'], ['campaign', '--resume', '1']]) {
       const { code, stderr } = await whitewater(...args, '--out', out);
       expect(code).toBe(2);
-      expect(stderr).toMatch(/none: contains no campaigns \(whitewater\.db does not exist\); to run one: \S+ \S+ campaign --out /);
+      expect(stderr).toMatch(
+        /none: contains no campaigns \(whitewater\.db does not exist\); to run one: \S+ \S+ campaign --out /,
+      );
     }
     expect(existsSync(out)).toBe(false);
   });
@@ -150,6 +191,8 @@ describe('a store that cannot be used', () => {
     inSql(out, "UPDATE campaigns SET figures = '{}'");
     const { code, stderr } = await whitewater('show', '--out', out);
     expect(code).toBe(4);
-    expect(stderr).toMatch(/campaign 1 cannot be read: figures\.runs is missing: it must be a number; another program has changed it/);
+    expect(stderr).toMatch(
+      /campaign 1 cannot be read: figures\.runs is missing: it must be a number; another program has changed it/,
+    );
   });
 });

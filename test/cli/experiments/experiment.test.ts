@@ -5,7 +5,22 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { folder, whitewater } from '../program.ts';
 
-const TIMING = ['experiment', 'timing', '--heartbeat', '50', '--election', '150-300', '--rtt', '2', '--nodes', '3', '--seeds', '1', '--jobs', '1'];
+const TIMING = [
+  'experiment',
+  'timing',
+  '--heartbeat',
+  '50',
+  '--election',
+  '150-300',
+  '--rtt',
+  '2',
+  '--nodes',
+  '3',
+  '--seeds',
+  '1',
+  '--jobs',
+  '1',
+];
 
 describe('experiment', () => {
   test('lists the experiments', async () => {
@@ -22,16 +37,23 @@ describe('experiment', () => {
     const { code, stdout } = await whitewater(...TIMING, '--out', out, '--csv', csv);
     expect(code).toBe(0);
     const [title = '', ...lines] = stdout.trimEnd().split('\n');
-    expect(title).toMatch(/^\S.* {2}Is a heartbeat interval of 50 ms with election timeouts of 150 to 300 ms sensible\?$/);
+    expect(title).toMatch(
+      /^\S.* {2}Is a heartbeat interval of 50 ms with election timeouts of 150 to 300 ms sensible\?$/,
+    );
     expect(stdout).toMatch(/\nyour setting +50 +150-300 /);
     expect(stdout).toMatch(/\nRound trip 2 ms: the setting /);
-    expect(lines.pop()).toMatch(/trials in [\d.]+ s; to repeat it: node \S+ experiment timing --heartbeat 50 --election 150-300 --rtt 2 --nodes 3 --seeds 1$/);
+    expect(lines.pop()).toMatch(
+      /trials in [\d.]+ s; to repeat it: node \S+ experiment timing --heartbeat 50 --election 150-300 --rtt 2 --nodes 3 --seeds 1$/,
+    );
     const written = lines.filter((line) => line.startsWith('written: '));
     expect(written).toHaveLength(5);
     for (const line of lines.slice(0, -written.length)) expect(line.length).toBeLessThanOrEqual(100);
 
     expect(readdirSync(out).sort()).toEqual(['timing-rtt-2.svg', 'timing.csv', 'timing.html', 'timing.json']);
-    const figures = readFileSync(csv, 'utf8').trimEnd().split('\r\n').map((line) => line.split(',')[1]);
+    const figures = readFileSync(csv, 'utf8')
+      .trimEnd()
+      .split('\r\n')
+      .map((line) => line.split(',')[1]);
     expect(figures.slice(0, 3)).toEqual(['setting', 'as asked', 'heartbeats twice as often']);
     expect(readFileSync(join(out, 'timing.csv'), 'utf8')).toBe(readFileSync(csv, 'utf8'));
     const page = readFileSync(join(out, 'timing.html'), 'utf8');
@@ -40,11 +62,14 @@ describe('experiment', () => {
     expect(page).not.toMatch(/(src|href)="(?!data:,)[^"#]/);
 
     const again = await whitewater(...TIMING, '--out', out);
-    expect([again.code, again.stderr]).toEqual([2, expect.stringMatching(/timing-rtt-2\.svg already exists; choose another name, or add --force/)]);
+    expect([again.code, again.stderr]).toEqual([
+      2,
+      expect.stringMatching(/timing-rtt-2\.svg already exists; choose another name, or add --force/),
+    ]);
     expect((await whitewater(...TIMING, '--out', out, '--force')).code).toBe(0);
   });
 
-  test('prints the result though it can\'t be written, and ends with 4', async () => {
+  test("prints the result though it can't be written, and ends with 4", async () => {
     const out = folder();
     writeFileSync(join(out, 'file'), '');
     const { code, stdout, stderr } = await whitewater(...TIMING, '--csv', join(out, 'file', 'line\nbreak.csv'));

@@ -4,7 +4,9 @@ import { ended, start, whitewater } from '../program.ts';
 
 test('check-adapter prints the result of a check before the next one ends', async () => {
   const child = start('check-adapter', '--system', 'examples/libraries/javascript/raft.js');
-  child.stdout?.once('data', () => { child.kill('SIGKILL'); });
+  child.stdout?.once('data', () => {
+    child.kill('SIGKILL');
+  });
   const { stdout } = await ended(child);
   expect(stdout).toMatch(/^ok {5}a cluster without faults elects a leader and answers its clients\n/);
   expect(stdout).not.toContain('The adapter passed');

@@ -13,7 +13,10 @@ test('the script of the C adapter works in a folder whose name has spaces', asyn
   const tools = join(parent, 'tools');
   mkdirSync(tools);
   writeFileSync(join(tools, 'cc'), '#!/bin/sh\nif [ "$1" != -E ]; then printf "%s\\n" "$@"; fi\n', { mode: 0o755 });
-  const words = execFileSync('sh', [join(target, 'build.sh')], { encoding: 'utf8', env: { PATH: `${tools}:${process.env['PATH'] ?? ''}` } }).split('\n');
+  const words = execFileSync('sh', [join(target, 'build.sh')], {
+    encoding: 'utf8',
+    env: { PATH: `${tools}:${process.env['PATH'] ?? ''}` },
+  }).split('\n');
   const [headers] = words.filter((word) => word.startsWith('-I'));
   expect(existsSync(join(headers?.slice(2) ?? '', 'whitewater.h'))).toBe(true);
   expect(words).toContain(join(target, 'adapter.c'));

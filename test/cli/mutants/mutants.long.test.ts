@@ -8,17 +8,35 @@ import { folder, timeless, whitewater } from '../program.ts';
 describe('mutants', () => {
   // `npm run test:mutants` does the same with more seeds for the controls.
   test('finds every mutant by the damage that it does, and all controls behave as expected', async () => {
-    const { code, mutants: { mutants, controls } } = await whitewater('mutants', '--trials', '1', '--controls', '200', '--json', '--out', folder());
+    const {
+      code,
+      mutants: { mutants, controls },
+    } = await whitewater('mutants', '--trials', '1', '--controls', '200', '--json', '--out', folder());
     expect(mutants.length).toBeGreaterThan(60);
     expect(mutants.filter(({ killed }) => !killed).map(({ id }) => id)).toEqual([]);
-    expect(mutants.filter(({ tookEffect }) => tookEffect === 0).map(({ id }) => id), 'found, but never took effect').toEqual([]);
+    expect(
+      mutants.filter(({ tookEffect }) => tookEffect === 0).map(({ id }) => id),
+      'found, but never took effect',
+    ).toEqual([]);
     expect(controls.length).toBeGreaterThan(6);
     expect(controls.filter(({ held }) => !held).map(({ id }) => id)).toEqual([]);
     expect(code).toBe(0);
   });
 
   test('has the same results with any number of workers', async () => {
-    const args = ['mutants', 'no-uptodate', 'commit-no-min', 'follower-log-is-longer', '--trials', '2', '--seeds', '60', '--controls', '20', '--json'];
+    const args = [
+      'mutants',
+      'no-uptodate',
+      'commit-no-min',
+      'follower-log-is-longer',
+      '--trials',
+      '2',
+      '--seeds',
+      '60',
+      '--controls',
+      '20',
+      '--json',
+    ];
     const one = await whitewater(...args, '--jobs', '1', '--out', folder());
     const three = await whitewater(...args, '--jobs', '3', '--out', folder());
     expect(timeless(three.mutants)).toEqual(timeless(one.mutants));
@@ -32,7 +50,10 @@ describe('mutants', () => {
     const lines = readFileSync(log, 'utf8').trimEnd().split('\n');
     expect(lines).toHaveLength(4);
     // One is missing, one was run by another program, the last was cut off.
-    writeFileSync(log, `${lines[0] ?? ''}\n${(lines[1] ?? '').replace(/"digest":"[0-9a-f]{16}"/, '"digest":"0000000000000000"')}\n`);
+    writeFileSync(
+      log,
+      `${lines[0] ?? ''}\n${(lines[1] ?? '').replace(/"digest":"[0-9a-f]{16}"/, '"digest":"0000000000000000"')}\n`,
+    );
     appendFileSync(log, (lines[2] ?? '').slice(0, 40));
     const resumed = await whitewater(...few, '--resume');
     expect(resumed.stderr).toContain('1 of 4 searches were already finished');
@@ -51,22 +72,65 @@ describe('mutants', () => {
 
 describe('a campaign with a mutant', () => {
   test('says that the profile cannot show the mutant, and names one that can', async () => {
-    const { code, stdout } = await whitewater('campaign', '--break', 'lease-drift', '--profile', 'calm', '--seeds', '5', '--out', folder());
+    const { code, stdout } = await whitewater(
+      'campaign',
+      '--break',
+      'lease-drift',
+      '--profile',
+      'calm',
+      '--seeds',
+      '5',
+      '--out',
+      folder(),
+    );
     expect(code).toBe(0);
-    expect(stdout).toContain('lease-drift is unreachable here: it needs drift, which the profile calm does not include');
+    expect(stdout).toContain(
+      'lease-drift is unreachable here: it needs drift, which the profile calm does not include',
+    );
     expect(stdout).toContain('campaign --profile reads --break lease-drift --stop-on-first');
-    const json = await whitewater('campaign', '--break', 'lease-drift', '--profile', 'reads', '--seeds', '2', '--json', '--out', folder());
+    const json = await whitewater(
+      'campaign',
+      '--break',
+      'lease-drift',
+      '--profile',
+      'reads',
+      '--seeds',
+      '2',
+      '--json',
+      '--out',
+      folder(),
+    );
     expect(json.campaign).toMatchObject({ unreachable: null, beyondModel: false });
   });
 
   test('with faults that Raft does not tolerate says that its violations are no bugs', async () => {
-    const { code, stdout } = await whitewater('campaign', '--profile', 'lying-disks', '--seeds', '10', '--shrink-attempts', '0', '--out', folder());
+    const { code, stdout } = await whitewater(
+      'campaign',
+      '--profile',
+      'lying-disks',
+      '--seeds',
+      '10',
+      '--shrink-attempts',
+      '0',
+      '--out',
+      folder(),
+    );
     expect(code).toBe(1);
     expect(stdout).toContain('The profile lying-disks includes faults that raft does not promise to tolerate');
   });
 
   test('with --stop-at outcome ends at the first damage, not at the first broken rule', async () => {
-    const args = ['campaign', '--break', 'commit-prior-term', '--seeds', '400', '--stop-on-first', '--shrink-attempts', '0', '--json'];
+    const args = [
+      'campaign',
+      '--break',
+      'commit-prior-term',
+      '--seeds',
+      '400',
+      '--stop-on-first',
+      '--shrink-attempts',
+      '0',
+      '--json',
+    ];
     const rule = await whitewater(...args, '--out', folder());
     const harm = await whitewater(...args, '--stop-at', 'outcome', '--out', folder());
     const one = await whitewater(...args, '--stop-at', 'outcome', '--jobs', '1', '--out', folder());

@@ -8,8 +8,23 @@ import { folder, whitewater } from '../program.ts';
 describe('mutants', () => {
   test('counts the seeds and the events until each mutant is found, and runs the controls', async () => {
     const out = folder();
-    const result = await whitewater('mutants', 'no-uptodate', 'commit-no-min', 'follower-log-is-longer',
-      '--trials', '2', '--seeds', '60', '--controls', '20', '--jobs', '1', '--json', '--out', out);
+    const result = await whitewater(
+      'mutants',
+      'no-uptodate',
+      'commit-no-min',
+      'follower-log-is-longer',
+      '--trials',
+      '2',
+      '--seeds',
+      '60',
+      '--controls',
+      '20',
+      '--jobs',
+      '1',
+      '--json',
+      '--out',
+      out,
+    );
     expect(result.code).toBe(0);
     const { mutants, controls, checkers } = result.mutants;
     expect(mutants.map(({ id }) => id).sort()).toEqual(['commit-no-min', 'no-uptodate']);
@@ -20,8 +35,12 @@ describe('mutants', () => {
       expect(mutant.tookEffect).toBeGreaterThan(0);
       expect(mutant.outcome.eventsToKill.median).toBeGreaterThan(mutant.outcome.seedsToKill.median ?? 0);
     }
-    expect(controls).toMatchObject([{ id: 'follower-log-is-longer', expect: 'silent', held: true, silent: true, seeds: 20, by: null }]);
-    const spoke = checkers.filter(({ firstOf }) => firstOf.some(({ id }) => id === 'no-uptodate')).map(({ class: name }) => name);
+    expect(controls).toMatchObject([
+      { id: 'follower-log-is-longer', expect: 'silent', held: true, silent: true, seeds: 20, by: null },
+    ]);
+    const spoke = checkers
+      .filter(({ firstOf }) => firstOf.some(({ id }) => id === 'no-uptodate'))
+      .map(({ class: name }) => name);
     expect(spoke).toContain('outcome');
     expect(JSON.parse(readFileSync(join(out, 'mutants.json'), 'utf8'))).toEqual(result.mutants);
     const markdown = readFileSync(join(out, 'mutants.md'), 'utf8');
@@ -30,7 +49,18 @@ describe('mutants', () => {
   });
 
   test('a mutant that got away is a survivor: exit 1', async () => {
-    const { code, stdout } = await whitewater('mutants', 'learner-wont-vote', '--trials', '2', '--seeds', '1', '--jobs', '1', '--out', folder());
+    const { code, stdout } = await whitewater(
+      'mutants',
+      'learner-wont-vote',
+      '--trials',
+      '2',
+      '--seeds',
+      '1',
+      '--jobs',
+      '1',
+      '--out',
+      folder(),
+    );
     expect(code).toBe(1);
     expect(stdout).toMatch(/1 of 1 mutant survived: learner-wont-vote/);
     expect(stdout).toMatch(/learner-wont-vote was not found in every trial: its change (never )?took effect/);
@@ -39,9 +69,9 @@ describe('mutants', () => {
   test('a mutant whose needs the profile excludes is unreachable there, and not a survivor', async () => {
     const alone = await whitewater('mutants', 'lease-drift', '--profile', 'calm', '--out', folder(), '--json');
     expect(alone.code).toBe(5);
-    expect(alone.mutants.mutants).toMatchObject([{
-      id: 'lease-drift', killed: false, unreachable: 'it needs drift, which the profile calm does not include',
-    }]);
+    expect(alone.mutants.mutants).toMatchObject([
+      { id: 'lease-drift', killed: false, unreachable: 'it needs drift, which the profile calm does not include' },
+    ]);
     expect(alone.mutants.seeds).toBe(0);
   });
 

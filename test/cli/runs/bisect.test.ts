@@ -6,13 +6,29 @@ import { describe, expect, test } from 'vitest';
 import { MUTANT, SEED } from '../../support/saved-case.ts';
 import { folder, whitewater } from '../program.ts';
 
-const SHORT = ['bisect', '--break', MUTANT, '--seed', String(SEED), '--points', '2', '--runs', '2', '--jobs', '1'] as const;
+const SHORT = [
+  'bisect',
+  '--break',
+  MUTANT,
+  '--seed',
+  String(SEED),
+  '--points',
+  '2',
+  '--runs',
+  '2',
+  '--jobs',
+  '1',
+] as const;
 
 describe('bisect', () => {
   test('of a run without a violation is nothing, and that is no failure', async () => {
     const { code, stdout } = await whitewater('bisect', '--seed', '1');
     expect({ code, stdout }).toEqual({ code: 0, stdout: 'NOTHING TO BISECT  raft: the run has no violation.\n' });
-    expect((await whitewater('bisect', '--seed', '1', '--json')).bisect).toMatchObject({ violation: null, points: [], jump: null });
+    expect((await whitewater('bisect', '--seed', '1', '--json')).bisect).toMatchObject({
+      violation: null,
+      points: [],
+      jump: null,
+    });
   });
 
   test('--svg writes the plot as a picture, over nothing that is there unless --force says so', async () => {

@@ -15,6 +15,13 @@ test('the demo finds a failing seed, shrinks and explains it, and prints command
   const [replay = '', campaign = '', healthy = ''] = stdout.match(/^ {4}node dist\/cli\/main\.js .*$/gm) ?? [];
   expect(healthy).toContain('campaign');
   expect((await whitewater(...replay.trim().split(' ').slice(2))).code).toBe(1);
-  const found = await whitewater(...campaign.trim().split(' ').slice(2), '--shrink-attempts', '0', '--out', out, '--json');
+  const found = await whitewater(
+    ...campaign.trim().split(' ').slice(2),
+    '--shrink-attempts',
+    '0',
+    '--out',
+    out,
+    '--json',
+  );
   expect(found.campaign.signatures.map(({ checker }) => checker)).toContain('one-vote-per-term');
 });

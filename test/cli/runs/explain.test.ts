@@ -21,9 +21,13 @@ describe('explain', () => {
   test('tells a seed as a numbered story that ends with the violation and its source', async () => {
     const { code, stdout, stderr } = await whitewater('explain', ...seeded);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-    expect(stdout).toMatch(/^How raft, broken by vote-not-persisted, violates one-vote-per-term \(\d+ steps of [\d,]+ events\):\n\n {2}1\. /);
+    expect(stdout).toMatch(
+      /^How raft, broken by vote-not-persisted, violates one-vote-per-term \(\d+ steps of [\d,]+ events\):\n\n {2}1\. /,
+    );
     expect(stdout).toMatch(/\d+\. +[\d.]+ ms {2}node \d crashes/);
-    expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(/has lost its vote for .* in term (\d+).*votes for node \d in term \1/);
+    expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
+      /has lost its vote for .* in term (\d+).*votes for node \d in term \1/,
+    );
     expect(stdout).toMatch(/This violates one-vote-per-term \(outcome\) at event \d+[^]*see Raft §5\.2\n/);
   });
 
@@ -82,14 +86,20 @@ describe('explain', () => {
     const { code, stdout } = await whitewater('explain', '--seed', '4');
     expect(code).toBe(0);
     expect(stdout).toMatch(/^Nothing to explain: raft shows no violation in [\d,]+ events\.\n$/);
-    const json = JSON.parse((await whitewater('explain', saved(), '--break', 'none', '--json')).stdout) as ExplainResult;
+    const json = JSON.parse(
+      (await whitewater('explain', saved(), '--break', 'none', '--json')).stdout,
+    ) as ExplainResult;
     expect(json).toEqual({ violation: null, events: expect.any(Number) as number, steps: [], omitted: 0 });
   });
 
   test.each([
     ['no case', [], /explain needs a case file, or --seed S/],
     ['both', ['case.json', '--seed', '1'], /explain takes a case or --seed, not both/],
-    ['an unknown checker', [...seeded, '--checker', 'electon-safety'], /no such checker of raft; did you mean election-safety\?/],
+    [
+      'an unknown checker',
+      [...seeded, '--checker', 'electon-safety'],
+      /no such checker of raft; did you mean election-safety\?/,
+    ],
     ['an option of replay', [...seeded, '--trace'], /explain has no option --trace/],
     ['a folder', ['test'], /explain takes one case; test is a folder/],
   ])('refuses %s', async (_what, args, message) => {

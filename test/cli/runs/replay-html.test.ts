@@ -25,10 +25,21 @@ describe('replay --html', () => {
   test('overwrites a file only with --force; --json names the page and has the verdict and exit code of the run', async () => {
     const file = join(folder(), 'run.html');
     writeFileSync(file, 'mine');
-    const run = ['replay', '--seed', String(failingSeed({ mutant: 'no-uptodate' })), '--break', 'no-uptodate', '--html', file, '--json'];
+    const run = [
+      'replay',
+      '--seed',
+      String(failingSeed({ mutant: 'no-uptodate' })),
+      '--break',
+      'no-uptodate',
+      '--html',
+      file,
+      '--json',
+    ];
     const refused = await whitewater(...run);
     expect(refused).toMatchObject({ code: 2, stdout: '' });
-    expect(refused.stderr).toContain(`--html ${file}: this file already exists. Choose another one, or use --force to overwrite it.`);
+    expect(refused.stderr).toContain(
+      `--html ${file}: this file already exists. Choose another one, or use --force to overwrite it.`,
+    );
     expect(readFileSync(file, 'utf8')).toBe('mine');
     const { code, replay } = await whitewater(...run, '--force');
     expect(code).toBe(1);
@@ -36,15 +47,30 @@ describe('replay --html', () => {
     expect(statSync(file).size).toBeGreaterThan(100_000);
   });
 
-  test('writes a recording and the code if the system is the user\'s own', async () => {
+  test("writes a recording and the code if the system is the user's own", async () => {
     const file = join(folder(), 'run.html');
-    const { code, replay } = await whitewater('replay', '--seed', '1', '--system', 'dist/examples/counter.js', '--html', file, '--json');
+    const { code, replay } = await whitewater(
+      'replay',
+      '--seed',
+      '1',
+      '--system',
+      'dist/examples/counter.js',
+      '--html',
+      file,
+      '--json',
+    );
     expect({ code, page: replay.page }).toEqual({ code: 0, page: file });
     expect(readFileSync(file, 'utf8')).toMatch(/"case":null,"recording":"H4sI[\w+/=]{1000,}","code":"[^"]/);
   });
 
   test.each([
-    ['a folder', (path: string) => { mkdirSync(join(path, 'x')); return [join(path, 'x'), 'this is a folder'] as const; }],
+    [
+      'a folder',
+      (path: string) => {
+        mkdirSync(join(path, 'x'));
+        return [join(path, 'x'), 'this is a folder'] as const;
+      },
+    ],
     ['a file in a missing folder', (path: string) => [join(path, 'a', 'run.html'), 'does not exist'] as const],
   ])('refuses %s', async (_, make) => {
     const [file, problem] = make(folder());

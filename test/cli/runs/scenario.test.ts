@@ -37,7 +37,9 @@ beforeAll(() => {
   mkdirSync(join(folder, 'deep'));
   writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs" }');
   writeFileSync(join(folder, 'deep', 'nodes.ts'), 'export const nodes: number = 3;\n');
-  writeFileSync(join(folder, 'deep', 'my-own.ts'), `
+  writeFileSync(
+    join(folder, 'deep', 'my-own.ts'),
+    `
 import { put, scenario } from 'whitewater';
 import { nodes } from './nodes';
 export default scenario({
@@ -49,15 +51,22 @@ export default scenario({
     cluster.until('a write is answered', () => write.answer?.type === 'ok', { withinMs: 1000 });
   },
 });
-`);
-  writeFileSync(join(folder, 'broken.ts'), 'import { scenario } from \'whitewater\';\nexport default scenario({ title: 1 oops\n');
+`,
+  );
+  writeFileSync(
+    join(folder, 'broken.ts'),
+    "import { scenario } from 'whitewater';\nexport default scenario({ title: 1 oops\n",
+  );
   writeFileSync(join(folder, 'nothing.ts'), 'export const x = 1;\n');
-  writeFileSync(join(folder, 'throws.ts'), `
+  writeFileSync(
+    join(folder, 'throws.ts'),
+    `
 import { scenario } from 'whitewater';
 export default scenario({ title: 'It throws', source: 'nowhere', play() {
   throw new Error('mine');
 } });
-`);
+`,
+  );
 });
 
 afterAll(() => {
@@ -80,7 +89,12 @@ describe('scenario run', () => {
   test('plays several, and prints a list of them', async () => {
     const { code, stdout: out } = await whitewater('scenario', 'run', 'figure-7', 'figure-8', '--json');
     expect(code).toBe(0);
-    expect(z.array(Result).parse(JSON.parse(out)).map(({ name }) => name)).toEqual(['figure-7', 'figure-8']);
+    expect(
+      z
+        .array(Result)
+        .parse(JSON.parse(out))
+        .map(({ name }) => name),
+    ).toEqual(['figure-7', 'figure-8']);
   });
 
   test('under a mutant it shows the overwritten entry, and exits 1', async () => {
@@ -104,13 +118,19 @@ describe('scenario run', () => {
     expect(cases).toEqual(['saved/split.json']);
     const replayed = await whitewater('replay', 'saved/split.json', '--json');
     expect(replayed.code).toBe(0);
-    expect(Replayed.parse(JSON.parse(replayed.stdout)))
-      .toEqual({ digest, expectation: { shown: true, sameDigest: true } });
+    expect(Replayed.parse(JSON.parse(replayed.stdout))).toEqual({
+      digest,
+      expectation: { shown: true, sameDigest: true },
+    });
   });
 
   test('a Case that can’t be saved is an error, and what was played is told all the same', async () => {
     writeFileSync(join(folder, 'a-file'), '');
-    const { code, stdout: out, stderr: err } = await whitewater('scenario', 'run', 'split-vote', '--case', 'a-file/split.json', '--json');
+    const {
+      code,
+      stdout: out,
+      stderr: err,
+    } = await whitewater('scenario', 'run', 'split-vote', '--case', 'a-file/split.json', '--json');
     expect(code).toBe(4);
     expect(Result.parse(JSON.parse(out))).toMatchObject({ name: 'split-vote', passed: true, cases: [] });
     expect(err).toMatch(/a-file\/split\.json: the case can't be saved \(.*\); choose another folder with --case FILE/);
@@ -129,10 +149,16 @@ describe('scenario run', () => {
   });
 
   test('that can’t save its Case is an I/O error, told after the results', async () => {
-    const { code, stdout: out, stderr: err } = await whitewater('scenario', 'run', 'split-vote', '--case', '/dev/null/split.json');
+    const {
+      code,
+      stdout: out,
+      stderr: err,
+    } = await whitewater('scenario', 'run', 'split-vote', '--case', '/dev/null/split.json');
     expect(code).toBe(4);
     expect(out).toMatch(/\nPASSED {2}/);
-    expect(err).toMatch(/^whitewater: \/dev\/null\/split.json: the case can't be saved .* choose another folder with --case FILE\n$/);
+    expect(err).toMatch(
+      /^whitewater: \/dev\/null\/split.json: the case can't be saved .* choose another folder with --case FILE\n$/,
+    );
   });
 
   test('tells of a check that holds no more than a reader understands', async () => {

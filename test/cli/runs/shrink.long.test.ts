@@ -47,9 +47,21 @@ describe('shrink', () => {
   test('comes to the same with any number of workers', async () => {
     const { result } = await shrunkCase();
     for (const jobs of ['1', '3']) {
-      const { stdout } = await whitewater('shrink', ...seeded, '--json', '--out', join(folder(), 'x.json'), '--jobs', jobs);
+      const { stdout } = await whitewater(
+        'shrink',
+        ...seeded,
+        '--json',
+        '--out',
+        join(folder(), 'x.json'),
+        '--jobs',
+        jobs,
+      );
       const { case: small, attempts, after } = shrunk(stdout);
-      expect({ small, attempts, after }).toEqual({ small: result.case, attempts: result.attempts, after: result.after });
+      expect({ small, attempts, after }).toEqual({
+        small: result.case,
+        attempts: result.attempts,
+        after: result.after,
+      });
     }
   });
 
@@ -57,7 +69,9 @@ describe('shrink', () => {
     const out = join(folder(), 'told.json');
     const { stdout, stderr, code } = await whitewater('shrink', ...seeded, '--out', out);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-    expect(stdout).toMatch(/^raft, broken by vote-not-persisted, violates one-vote-per-term \(outcome\) on \d nodes with/);
+    expect(stdout).toMatch(
+      /^raft, broken by vote-not-persisted, violates one-vote-per-term \(outcome\) on \d nodes with/,
+    );
     expect(stdout).toMatch(/\n +before +after\nnodes /);
     expect(stdout).toMatch(/The case is fault-free except for the following/);
     const explain = /\n +(.* explain .*)/.exec(stdout)?.[1] ?? '';
@@ -66,7 +80,15 @@ describe('shrink', () => {
 
   test('writes a script that fails with the mutant and passes without', async () => {
     const script = join(folder(), 'two-votes.ts');
-    const { code } = await whitewater('shrink', ...seeded, '--out', join(folder(), 'y.json'), '--scenario', script, '--quiet');
+    const { code } = await whitewater(
+      'shrink',
+      ...seeded,
+      '--out',
+      join(folder(), 'y.json'),
+      '--scenario',
+      script,
+      '--quiet',
+    );
     expect(code).toBe(0);
     const broken = await whitewater('scenario', 'run', script, '--break', 'vote-not-persisted');
     expect(broken.code).toBe(1);
@@ -87,15 +109,31 @@ describe('shrink', () => {
     const { stdout } = await whitewater('shrink', ...seeded, '--out', out, '--attempts', '20');
     expect(stdout).toContain('more may be removable');
     expect(stdout).toContain('--attempts 200');
-    expect((await whitewater('replay', out, '--json')).replay).toMatchObject({ expectation: { shown: true, sameDigest: true } });
+    expect((await whitewater('replay', out, '--json')).replay).toMatchObject({
+      expectation: { shown: true, sameDigest: true },
+    });
   });
 
   test('ends so wherever it is ended', async () => {
     const seed = String(failingSeed({ mutant: 'snap-chunk-stuck', profile: 'snapshots' }));
     for (const attempts of ['1', '3', '60']) {
       const out = join(folder(), `early-${attempts}.json`);
-      await whitewater('shrink', '--seed', seed, '--profile', 'snapshots', '--break', 'snap-chunk-stuck', '--out', out, '--attempts', attempts);
-      expect((await whitewater('replay', out, '--json')).replay).toMatchObject({ expectation: { shown: true, sameDigest: true } });
+      await whitewater(
+        'shrink',
+        '--seed',
+        seed,
+        '--profile',
+        'snapshots',
+        '--break',
+        'snap-chunk-stuck',
+        '--out',
+        out,
+        '--attempts',
+        attempts,
+      );
+      expect((await whitewater('replay', out, '--json')).replay).toMatchObject({
+        expectation: { shown: true, sameDigest: true },
+      });
     }
   });
 });

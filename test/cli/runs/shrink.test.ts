@@ -23,7 +23,17 @@ let first: Promise<Shrunk> | undefined;
 async function shrunkCase(): Promise<Shrunk> {
   first ??= (async () => {
     const file = join(folder(), 'small.json');
-    const { stdout, code } = await whitewater('shrink', ...seeded, '--json', '--out', file, '--attempts', '200', '--jobs', '1');
+    const { stdout, code } = await whitewater(
+      'shrink',
+      ...seeded,
+      '--json',
+      '--out',
+      file,
+      '--attempts',
+      '200',
+      '--jobs',
+      '1',
+    );
     expect(code).toBe(0);
     return { file, result: shrunk(stdout) };
   })();
@@ -33,7 +43,10 @@ async function shrunkCase(): Promise<Shrunk> {
 describe('shrink', () => {
   test('writes a smaller case with the same violation, which replays to the same digest', async () => {
     const { file, result } = await shrunkCase();
-    expect(result).toMatchObject({ violation: { checker: 'one-vote-per-term' }, attempts: expect.any(Number) as number });
+    expect(result).toMatchObject({
+      violation: { checker: 'one-vote-per-term' },
+      attempts: expect.any(Number) as number,
+    });
     expect(result.after?.operations).toBeLessThan(result.before?.operations ?? 0);
     expect(JSON.parse(readFileSync(file, 'utf8'))).toEqual(result.case);
     const { code, replay } = await whitewater('replay', file, '--json');
@@ -62,10 +75,14 @@ describe('what shrink refuses', () => {
     const failing = join(dirname(there), 'failing.json');
     copyFileSync((await shrunkCase()).file, failing);
     writeFileSync(join(dirname(there), 'failing.shrunk.json'), 'mine');
-    expect((await whitewater('shrink', failing)).stderr).toContain('this case has been shrunk. To shrink it again, add --force');
+    expect((await whitewater('shrink', failing)).stderr).toContain(
+      'this case has been shrunk. To shrink it again, add --force',
+    );
     const script = join(folder(), 'there.ts');
     writeFileSync(script, 'mine');
-    expect((await whitewater('shrink', ...seeded, '--out', join(folder(), 'z.json'), '--scenario', script)).code).toBe(2);
+    expect((await whitewater('shrink', ...seeded, '--out', join(folder(), 'z.json'), '--scenario', script)).code).toBe(
+      2,
+    );
     expect([readFileSync(there, 'utf8'), readFileSync(script, 'utf8')]).toEqual(['mine', 'mine']);
     expect((await whitewater('shrink', ...seeded, '--out', there, '--force', '--attempts', '10')).code).toBe(0);
     expect(readFileSync(there, 'utf8')).not.toBe('mine');
@@ -87,7 +104,10 @@ describe('what shrink refuses', () => {
     [['shrink', '--seed', '1', '--attempts', '0'], '--attempts must be a whole number'],
     [['shrink', '--seed', '1', '--out', 'a.ts', '--scenario', 'a.ts'], 'must not be the file of the case'],
     [['shrink', '--seed', '1', '--out', 'docs', '--force'], 'docs: is a folder; give a file'],
-    [['shrink', '--seed', '1', '--system', 'dist/systems/register/system.js', '--scenario', 'a.ts'], '--scenario works only for raft'],
+    [
+      ['shrink', '--seed', '1', '--system', 'dist/systems/register/system.js', '--scenario', 'a.ts'],
+      '--scenario works only for raft',
+    ],
     [['shrink', 'scenarios'], 'shrink takes one case; scenarios is a folder'],
     [['shrink', 'no.json', '--seed', '1'], 'shrink takes a case or --seed, not both'],
   ])('%j', async (args, message) => {

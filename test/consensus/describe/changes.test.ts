@@ -2,7 +2,14 @@
 
 import { describe, expect, test } from 'vitest';
 import {
-  addVoter, changeVoters, inSession, openSession, put, read, takeSnapshot, transferLeadership,
+  addVoter,
+  changeVoters,
+  inSession,
+  openSession,
+  put,
+  read,
+  takeSnapshot,
+  transferLeadership,
 } from '../../../src/debug/scenario/commands.ts';
 import { playScenario } from '../../../src/debug/scenario/scenario.ts';
 import type { ScenarioWorld } from '../../../src/debug/scenario/scenario-world.ts';
@@ -64,7 +71,8 @@ describe('a node that comes back', () => {
       cluster.restart(1);
     });
     expect(told.get(1)?.slice(-2)).toEqual([
-      'starts as a follower in term 0 with an empty log', 'has lost its vote for itself in term 1',
+      'starts as a follower in term 0 with an empty log',
+      'has lost its vote for itself in term 1',
     ]);
   });
 
@@ -89,14 +97,20 @@ describe('what a change came of', () => {
     cluster.heartbeat(1);
     cluster.letTalk(1, 2, 3);
   });
-  const find = (node: number, text: RegExp | null): Change | undefined => all.get(node)?.find((change) => (
-    text === null ? change.text === null : change.text !== null && text.test(change.text)));
+  const find = (node: number, text: RegExp | null): Change | undefined =>
+    all
+      .get(node)
+      ?.find((change) => (text === null ? change.text === null : change.text !== null && text.test(change.text)));
 
   test('is said of votes and elections: the vote is of the voter, the candidacy of the candidate', () => {
-    expect(find(1, /becomes candidate/)).toMatchObject({ sets: expect.arrayContaining(['candidacy/1', 'tally/1', 'vote/1']) as string[] });
+    expect(find(1, /becomes candidate/)).toMatchObject({
+      sets: expect.arrayContaining(['candidacy/1', 'tally/1', 'vote/1']) as string[],
+    });
     expect(find(2, /votes for node 1/)).toMatchObject({ sets: ['vote/1'], heard: ['candidacy/1'], lacks: ['log/1'] });
     expect(find(1, /becomes leader/)).toMatchObject({
-      sets: ['role', 'lead/1'], needs: expect.arrayContaining(['tally/1']) as string[], heard: ['vote/1'],
+      sets: ['role', 'lead/1'],
+      needs: expect.arrayContaining(['tally/1']) as string[],
+      heard: ['vote/1'],
     });
   });
 
@@ -119,10 +133,12 @@ test('pre-votes are told, and so is a leader that steps down without a majority'
     cluster.isolate(1);
     cluster.until('it steps down', () => cluster.role(1) === 'follower', { withinMs: 100 });
   });
-  expect(told.get(1)).toEqual(expect.arrayContaining([
-    'starts a pre-vote for term 1',
-    'steps down as leader of term 1 because it does not hear from a majority',
-  ]));
+  expect(told.get(1)).toEqual(
+    expect.arrayContaining([
+      'starts a pre-vote for term 1',
+      'steps down as leader of term 1 because it does not hear from a majority',
+    ]),
+  );
 });
 
 test('a change of membership is told by who goes by which configuration', () => {
@@ -133,16 +149,21 @@ test('a change of membership is told by who goes by which configuration', () => 
     cluster.propose(1, changeVoters([3, 4, 5]));
     cluster.letTalk(1, 2, 3, 4, 5);
   });
-  expect(told.get(1)).toEqual(expect.arrayContaining([
-    'switches to a new configuration (old voters 1, 2 and 3, new voters 3, 4 and 5)',
-    'switches to a new configuration (voters 3, 4 and 5)',
-    'steps down as leader of term 1 because it is no longer a voter',
-  ]));
+  expect(told.get(1)).toEqual(
+    expect.arrayContaining([
+      'switches to a new configuration (old voters 1, 2 and 3, new voters 3, 4 and 5)',
+      'switches to a new configuration (voters 3, 4 and 5)',
+      'steps down as leader of term 1 because it is no longer a voter',
+    ]),
+  );
   expect(told.get(4)?.[0]).toBe('starts as a follower in term 0 with an empty log (not a member)');
 });
 
 test('a configuration that is truncated is told, and so are votes of two sets of voters', () => {
-  const joint = { term: 1, command: { type: 'configuration', voters: [3, 4, 5], oldVoters: [1, 2, 3], learners: [] } } as const;
+  const joint = {
+    term: 1,
+    command: { type: 'configuration', voters: [3, 4, 5], oldVoters: [1, 2, 3], learners: [] },
+  } as const;
   const told = changesIn((world) => {
     const logs = { 1: [1, joint], 2: [1, 2] };
     const cluster = world.cluster({ nodes: 5, voters: [1, 2, 3], network: 'held', logs, log: [1], terms: { 1: 2 } });
@@ -151,11 +172,13 @@ test('a configuration that is truncated is told, and so are votes of two sets of
     cluster.stand(2, [1, 3]);
     cluster.letTalk(1, 2);
   });
-  expect(told.get(1)).toEqual(expect.arrayContaining([
-    'now has 1 of 3 votes of the old voters and 0 of 3 of the new',
-    'now has 2 of 3 votes of the old voters and 1 of 3 of the new',
-    'returns to the previous configuration (voters 1, 2 and 3)',
-  ]));
+  expect(told.get(1)).toEqual(
+    expect.arrayContaining([
+      'now has 1 of 3 votes of the old voters and 0 of 3 of the new',
+      'now has 2 of 3 votes of the old voters and 1 of 3 of the new',
+      'returns to the previous configuration (voters 1, 2 and 3)',
+    ]),
+  );
 });
 
 test('snapshots are told where they are taken and where they are installed', () => {
@@ -171,9 +194,9 @@ test('snapshots are told where they are taken and where they are installed', () 
     cluster.crash(3);
     cluster.restart(3);
   });
-  expect(told.get(1)).toEqual(expect.arrayContaining([
-    'takes a snapshot up to index 2 of term 1', 'discards its log up to index 2',
-  ]));
+  expect(told.get(1)).toEqual(
+    expect.arrayContaining(['takes a snapshot up to index 2 of term 1', 'discards its log up to index 2']),
+  );
   expect(told.get(3)).toEqual([
     'starts as a follower in term 0 with an empty log',
     'moves to term 1',
@@ -203,13 +226,26 @@ test('a transfer is told, and that it is given up', () => {
 
 test('the state of a node is a few lines', () => {
   const states: (readonly string[])[] = [];
-  playScenario({ title: 'a test', source: 'Raft', play(world) {
-    const cluster = world.cluster({ nodes: 3, network: 'held', log: [1, 1] });
-    cluster.stand(1, [2]);
-    cluster.letTalk(1, 2);
-  } }, { watchers: [() => ({ stepped: (node, _event, _effects, state) => {
-    if (node === 1) states.push(raftNarrator.state(state as never));
-  } })] });
+  playScenario(
+    {
+      title: 'a test',
+      source: 'Raft',
+      play(world) {
+        const cluster = world.cluster({ nodes: 3, network: 'held', log: [1, 1] });
+        cluster.stand(1, [2]);
+        cluster.letTalk(1, 2);
+      },
+    },
+    {
+      watchers: [
+        () => ({
+          stepped: (node, _event, _effects, state) => {
+            if (node === 1) states.push(raftNarrator.state(state as never));
+          },
+        }),
+      ],
+    },
+  );
   expect(states.at(-1)).toEqual([
     'leader of term 2, voted for itself',
     'log: entries 1 to 3 (terms: 1 ×2, 2)',
@@ -223,7 +259,13 @@ test('the state of a node is a few lines', () => {
 test('so is one with a snapshot, sessions, a transfer, and reads that wait', () => {
   const lines = linesOf(1, (world) => {
     const settings = { snapshotChunkBytes: 1, leaseReads: true, checkQuorum: true, maxClockDriftPpm: 0 };
-    const cluster = world.cluster({ nodes: 5, voters: [1, 2, 3], learners: [4], network: 'held', settings: { ...settings } });
+    const cluster = world.cluster({
+      nodes: 5,
+      voters: [1, 2, 3],
+      learners: [4],
+      network: 'held',
+      settings: { ...settings },
+    });
     // With leases nobody stands right after it has booted: node 1 does, in vain, an hour later.
     cluster.run(3_600_000);
     cluster.stand(1, [2]);
@@ -285,11 +327,18 @@ test('and one that receives a snapshot, and waits for a read index', () => {
 /** The state of a node at the end of a script. */
 function linesOf(node: number, play: (world: ScenarioWorld) => void): readonly string[] {
   let lines: readonly string[] = [];
-  playScenario({ title: 'a test', source: 'Raft', play }, { watchers: [() => ({
-    stepped: (each, _event, _effects, state) => {
-      if (each === node) lines = raftNarrator.state(state as never);
+  playScenario(
+    { title: 'a test', source: 'Raft', play },
+    {
+      watchers: [
+        () => ({
+          stepped: (each, _event, _effects, state) => {
+            if (each === node) lines = raftNarrator.state(state as never);
+          },
+        }),
+      ],
     },
-  })] });
+  );
   return lines;
 }
 
@@ -302,11 +351,18 @@ function allChangesIn(play: (world: ScenarioWorld) => void): ReadonlyMap<number,
   const teller = raftSystem.narrate.changes();
   const told = new Map<number, Change[]>();
   const note = (node: number, state: unknown, event?: NodeEvent): void => {
-    told.set(node, [...told.get(node) ?? [], ...teller.tell(node, state, event)]);
+    told.set(node, [...(told.get(node) ?? []), ...teller.tell(node, state, event)]);
   };
-  playScenario({ title: 'a test', source: 'Raft', play }, { watchers: [() => ({
-    booted: (node, state) => note(node, state),
-    stepped: (node, event, _effects, state) => note(node, state, event),
-  })] });
+  playScenario(
+    { title: 'a test', source: 'Raft', play },
+    {
+      watchers: [
+        () => ({
+          booted: (node, state) => note(node, state),
+          stepped: (node, event, _effects, state) => note(node, state, event),
+        }),
+      ],
+    },
+  );
   return told;
 }

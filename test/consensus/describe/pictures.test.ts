@@ -15,22 +15,63 @@ import { RAFT_CASES } from '../../support/recorded.ts';
 /** The nodes of a fresh run that is stopped after this event: those that are up, as they stand. */
 function stoppedAfter(event: number, testCase: Case): ReadonlyMap<NodeId, RaftState> {
   const states = new Map<NodeId, RaftState>();
-  run({ ...testCase, maxEvents: event, stopAt: 'end' }, raftSystem, [() => ({
-    booted: (node, state) => { states.set(node, state as RaftState); },
-    crashed: (node) => { states.delete(node); },
-  })]);
+  run({ ...testCase, maxEvents: event, stopAt: 'end' }, raftSystem, [
+    () => ({
+      booted: (node, state) => {
+        states.set(node, state as RaftState);
+      },
+      crashed: (node) => {
+        states.delete(node);
+      },
+    }),
+  ]);
   return states;
 }
 
 /** A picture as plain data, with its whole log. */
 function flat(picture: NodePicture): object {
-  const { role, term, votedFor, leader, commitIndex, appliedIndex, snapshotIndex, firstIndex, lastIndex, peers, members } = picture;
+  const {
+    role,
+    term,
+    votedFor,
+    leader,
+    commitIndex,
+    appliedIndex,
+    snapshotIndex,
+    firstIndex,
+    lastIndex,
+    peers,
+    members,
+  } = picture;
   const cells = Array.from({ length: lastIndex - firstIndex + 1 }, (_, i) => picture.cell(firstIndex + i));
-  return { role, term, votedFor, leader, commitIndex, appliedIndex, snapshotIndex, firstIndex, lastIndex, peers, members, cells };
+  return {
+    role,
+    term,
+    votedFor,
+    leader,
+    commitIndex,
+    appliedIndex,
+    snapshotIndex,
+    firstIndex,
+    lastIndex,
+    peers,
+    members,
+    cells,
+  };
 }
 
 /** The same, read off a state. */
-function flatState({ role, currentTerm, votedFor, leader, commitIndex, lastApplied, log, progress, adopted }: RaftState): object {
+function flatState({
+  role,
+  currentTerm,
+  votedFor,
+  leader,
+  commitIndex,
+  lastApplied,
+  log,
+  progress,
+  adopted,
+}: RaftState): object {
   const { voters, oldVoters, learners } = adopted.configuration;
   const cells = Array.from({ length: log.lastIndex - log.baseIndex }, (_, i) => {
     const index = log.baseIndex + 1 + i;
@@ -38,10 +79,18 @@ function flatState({ role, currentTerm, votedFor, leader, commitIndex, lastAppli
     return { index, term, text: tellCommand(command) };
   });
   return {
-    role, term: currentTerm, votedFor, leader, commitIndex, appliedIndex: lastApplied, snapshotIndex: log.baseIndex,
-    firstIndex: log.baseIndex + 1, lastIndex: log.lastIndex, cells,
+    role,
+    term: currentTerm,
+    votedFor,
+    leader,
+    commitIndex,
+    appliedIndex: lastApplied,
+    snapshotIndex: log.baseIndex,
+    firstIndex: log.baseIndex + 1,
+    lastIndex: log.lastIndex,
+    cells,
     peers: progress.map(({ id, nextIndex, matchIndex, mode }) => ({ node: id, nextIndex, matchIndex, mode })),
-    members: [...new Set([...voters, ...oldVoters ?? [], ...learners])].sort((one, other) => one - other),
+    members: [...new Set([...voters, ...(oldVoters ?? []), ...learners])].sort((one, other) => one - other),
   };
 }
 
@@ -51,13 +100,15 @@ describe.each(RAFT_CASES.slice(2, 5))('%s', (_name, testCase) => {
   const last = view.events.count - 1;
 
   test('the picture of an event is that of a fresh run which is stopped there', () => {
-    const events = [1, 5, ...Array.from({ length: 6 }, (_, i) => Math.floor(((i + 1) * last) / 6) - (i * 7) % 5)];
+    const events = [1, 5, ...Array.from({ length: 6 }, (_, i) => Math.floor(((i + 1) * last) / 6) - ((i * 7) % 5))];
     for (const event of events) {
       const states = stoppedAfter(event, testCase);
       for (const node of view.nodes) {
         const state = states.get(node);
         const picture = view.picture(node, event);
-        expect(picture === null ? null : flat(picture), `node ${node} at ${event}`).toEqual(state === undefined ? null : flatState(state));
+        expect(picture === null ? null : flat(picture), `node ${node} at ${event}`).toEqual(
+          state === undefined ? null : flatState(state),
+        );
       }
     }
   });
@@ -99,7 +150,10 @@ describe.each(RAFT_CASES.slice(2, 5))('%s', (_name, testCase) => {
         const before = view.picture(node, event - 1);
         const now = view.picture(node, event);
         if (before === null || now === null || before === now) continue;
-        expect({ ...flat(now), durable: now.durableIndex }).not.toEqual({ ...flat(before), durable: before.durableIndex });
+        expect({ ...flat(now), durable: now.durableIndex }).not.toEqual({
+          ...flat(before),
+          durable: before.durableIndex,
+        });
         const upTo = Math.min(before.lastIndex, now.lastIndex);
         if (now.sharedUpTo?.(before) === upTo) shared++;
         else copied++;

@@ -16,10 +16,17 @@ function storeAfter(...commands: readonly Operation[]): KeyValueStore {
 function applyTo(model: Map<string, Value>, one: Operation): Outcome {
   const held = model.get(one.key) ?? null;
   switch (one.type) {
-    case 'get': return held;
-    case 'put': model.set(one.key, one.value); return null;
-    case 'append': model.set(one.key, String(held ?? '') + String(one.value)); return null;
-    case 'delete': model.delete(one.key); return null;
+    case 'get':
+      return held;
+    case 'put':
+      model.set(one.key, one.value);
+      return null;
+    case 'append':
+      model.set(one.key, String(held ?? '') + String(one.value));
+      return null;
+    case 'delete':
+      model.delete(one.key);
+      return null;
     case 'compareAndSet': {
       if (held !== one.expected) return false;
       model.set(one.key, one.value);
@@ -29,11 +36,13 @@ function applyTo(model: Map<string, Value>, one: Operation): Outcome {
 }
 
 test('the store behaves like a map', () => {
-  fc.assert(fc.property(fc.array(operation), (commands) => {
-    const store = new KeyValueStore(rules);
-    const model = new Map<string, Value>();
-    for (const one of commands) expect(store.apply(one)).toEqual(applyTo(model, one));
-  }));
+  fc.assert(
+    fc.property(fc.array(operation), (commands) => {
+      const store = new KeyValueStore(rules);
+      const model = new Map<string, Value>();
+      for (const one of commands) expect(store.apply(one)).toEqual(applyTo(model, one));
+    }),
+  );
 });
 
 test('equal states have equal hashes, whatever led to them, and different states have different hashes', () => {
@@ -42,14 +51,20 @@ test('equal states have equal hashes, whatever led to them, and different states
     for (const one of commands) applyTo(model, one);
     return [...model].sort(([one], [other]) => (one < other ? -1 : 1));
   };
-  fc.assert(fc.property(fc.array(operation), (commands) => {
-    const rebuilt = state(commands).map(([key, value]): Operation => ({ type: 'put', key, value })).reverse();
-    expect(storeAfter(...rebuilt).stateHash).toBe(storeAfter(...commands).stateHash);
-  }));
-  fc.assert(fc.property(fc.array(operation), fc.array(operation), (some, others) => {
-    const areEqual = JSON.stringify(state(some)) === JSON.stringify(state(others));
-    expect(storeAfter(...some).stateHash === storeAfter(...others).stateHash).toBe(areEqual);
-  }));
+  fc.assert(
+    fc.property(fc.array(operation), (commands) => {
+      const rebuilt = state(commands)
+        .map(([key, value]): Operation => ({ type: 'put', key, value }))
+        .reverse();
+      expect(storeAfter(...rebuilt).stateHash).toBe(storeAfter(...commands).stateHash);
+    }),
+  );
+  fc.assert(
+    fc.property(fc.array(operation), fc.array(operation), (some, others) => {
+      const areEqual = JSON.stringify(state(some)) === JSON.stringify(state(others));
+      expect(storeAfter(...some).stateHash === storeAfter(...others).stateHash).toBe(areEqual);
+    }),
+  );
 });
 
 test('an empty store has the hash 0, also after deletions', () => {

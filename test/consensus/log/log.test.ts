@@ -25,8 +25,12 @@ test('reading a missing entry throws', () => {
 });
 
 test('truncating at a missing entry throws', () => {
-  expect(() => { logOf(1).truncateFrom(2); }).toThrow();
-  expect(() => { logOf(1).truncateFrom(0); }).toThrow();
+  expect(() => {
+    logOf(1).truncateFrom(2);
+  }).toThrow();
+  expect(() => {
+    logOf(1).truncateFrom(0);
+  }).toThrow();
 });
 
 describe('lowestChange', () => {
@@ -68,7 +72,10 @@ describe('compaction (Raft §7)', () => {
     expect(log).toMatchObject({ lastIndex: 3, lastTerm: 3 });
   });
 
-  test.each([['that ends before', [1, 1]], ['with another entry there', [1, 1, 1, 1]]])('removes the whole log %s', (_, terms) => {
+  test.each([
+    ['that ends before', [1, 1]],
+    ['with another entry there', [1, 1, 1, 1]],
+  ])('removes the whole log %s', (_, terms) => {
     const log = logOf(...terms);
     log.beginStep();
     log.compactTo(3, 2);
@@ -94,12 +101,15 @@ describe('compaction (Raft §7)', () => {
     log.compactTo(2, 1);
     expect(() => log.entryAt(2)).toThrow();
     expect(() => log.slice(2, 1)).toThrow();
-    expect(() => { log.truncateFrom(2); }).toThrow();
+    expect(() => {
+      log.truncateFrom(2);
+    }).toThrow();
     expect(log.slice(3, 1)).toHaveLength(1);
   });
 });
 
-type Change = { readonly type: 'append'; readonly term: number }
+type Change =
+  | { readonly type: 'append'; readonly term: number }
   | { readonly type: 'truncate'; readonly from: number }
   | { readonly type: 'compact'; readonly to: number }
   | { readonly type: 'step' };
@@ -112,40 +122,42 @@ const change = fc.oneof<fc.Arbitrary<Change>[]>(
 );
 
 test('a log behaves like an array, and lowestChange is the first changed index', () => {
-  fc.assert(fc.property(fc.array(change), fc.nat(5), (changes, count) => {
-    const log = new Log();
-    let model: Entry[] = [];
-    let lowest: number = unchanged;
-    let base = 0;
-    for (const { type, ...fields } of changes) {
-      if ('term' in fields) {
-        const entry = createEntry(fields.term, null);
-        log.append(entry);
-        model.push(entry);
-        lowest = Math.min(lowest, model.length);
-      } else if ('to' in fields) {
-        const { to } = fields;
-        if (to > model.length) continue;
-        log.compactTo(to, model[to - 1]?.term ?? 0);
-        base = Math.max(base, to);
-      } else if ('from' in fields && fields.from > base && fields.from <= model.length) {
-        log.truncateFrom(fields.from);
-        model = model.slice(0, fields.from - 1);
-        lowest = Math.min(lowest, fields.from);
-      } else if (type === 'step') {
-        log.beginStep();
-        lowest = unchanged;
+  fc.assert(
+    fc.property(fc.array(change), fc.nat(5), (changes, count) => {
+      const log = new Log();
+      let model: Entry[] = [];
+      let lowest: number = unchanged;
+      let base = 0;
+      for (const { type, ...fields } of changes) {
+        if ('term' in fields) {
+          const entry = createEntry(fields.term, null);
+          log.append(entry);
+          model.push(entry);
+          lowest = Math.min(lowest, model.length);
+        } else if ('to' in fields) {
+          const { to } = fields;
+          if (to > model.length) continue;
+          log.compactTo(to, model[to - 1]?.term ?? 0);
+          base = Math.max(base, to);
+        } else if ('from' in fields && fields.from > base && fields.from <= model.length) {
+          log.truncateFrom(fields.from);
+          model = model.slice(0, fields.from - 1);
+          lowest = Math.min(lowest, fields.from);
+        } else if (type === 'step') {
+          log.beginStep();
+          lowest = unchanged;
+        }
+        expect(log.lastIndex).toBe(model.length);
+        expect(log.lastTerm).toBe(model.at(-1)?.term ?? 0);
+        expect(log.lowestChange).toBe(lowest);
       }
-      expect(log.lastIndex).toBe(model.length);
-      expect(log.lastTerm).toBe(model.at(-1)?.term ?? 0);
-      expect(log.lowestChange).toBe(lowest);
-    }
-    expect(log.baseIndex).toBe(base);
-    for (let from = base + 1; from <= model.length + 2; from++) {
-      expect(log.slice(from, count)).toEqual(model.slice(from - 1, from - 1 + count));
-    }
-    for (const [i, entry] of model.entries()) if (i >= base) expect(log.entryAt(i + 1)).toBe(entry);
-  }));
+      expect(log.baseIndex).toBe(base);
+      for (let from = base + 1; from <= model.length + 2; from++) {
+        expect(log.slice(from, count)).toEqual(model.slice(from - 1, from - 1 + count));
+      }
+      for (const [i, entry] of model.entries()) if (i >= base) expect(log.entryAt(i + 1)).toBe(entry);
+    }),
+  );
 });
 
 test('a slice does not change when the log does', () => {

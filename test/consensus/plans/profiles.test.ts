@@ -11,8 +11,17 @@ import { raftSystem } from '../../../src/systems/raft/system.ts';
 const page = readFileSync(new URL('../../../docs/profiles.md', import.meta.url), 'utf8');
 /** The kind of fault that each triggered action is of; a request, a restart and a lag have no kind. */
 const KINDS: { readonly [action: string]: string } = {
-  crash: 'crash', pause: 'pause', partition: 'partition', isolate: 'partition', cut: 'one-way-cut', clog: 'clog', clogNode: 'clog', slowDisk: 'slow-disk', blockingDisk: 'blocking-disk',
-  fireTimer: 'fire-timer', drift: 'drift',
+  crash: 'crash',
+  pause: 'pause',
+  partition: 'partition',
+  isolate: 'partition',
+  cut: 'one-way-cut',
+  clog: 'clog',
+  clogNode: 'clog',
+  slowDisk: 'slow-disk',
+  blockingDisk: 'blocking-disk',
+  fireTimer: 'fire-timer',
+  drift: 'drift',
 };
 const BEYOND = ['lyingSync', 'loseDisk', 'silentCorruption'];
 
@@ -36,15 +45,18 @@ describe.each(raftProfiles)('the profile $name', (profile) => {
   test('has attacks of the kinds of faults that it says, and of no others', () => {
     const found = new Set<string>();
     for (let seed = 0; seed < 150; seed++) {
-      for (const fault of drawCase(raftSystem, profile, seed, 'rule', {}).plan.faults) if ('when' in fault) found.add(KINDS[fault.type] ?? '');
+      for (const fault of drawCase(raftSystem, profile, seed, 'rule', {}).plan.faults)
+        if ('when' in fault) found.add(KINDS[fault.type] ?? '');
     }
     found.delete('');
-    expect([...found].sort()).toEqual([...profile.attacksWith ?? []].sort());
+    expect([...found].sort()).toEqual([...(profile.attacksWith ?? [])].sort());
   });
 
   test('has faults beyond what Raft stands only if it says so', () => {
     const seeds = Array.from({ length: 40 }, (_, seed) => seed);
-    const beyond = seeds.filter((seed) => drawCase(raftSystem, profile, seed, 'rule', {}).plan.faults.some(({ type }) => BEYOND.includes(type)));
+    const beyond = seeds.filter((seed) =>
+      drawCase(raftSystem, profile, seed, 'rule', {}).plan.faults.some(({ type }) => BEYOND.includes(type)),
+    );
     expect(beyond.length > 0).toBe(profile.beyondModel === true);
   });
 });

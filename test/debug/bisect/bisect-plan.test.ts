@@ -23,7 +23,8 @@ describe('the points', () => {
   test.each([1, 2, 777, 2113, 4999, 5000])('pin a jump at event %i to that event', (jump) => {
     const { tallies } = planned(5000, 24, (event) => (event < jump ? 0.04 : 0.9));
     expect(jumpOf(tallies)).toEqual({
-      after: { event: jump - 1, shown: 4, runs: RUNS }, until: { event: jump, shown: 90, runs: RUNS },
+      after: { event: jump - 1, shown: 4, runs: RUNS },
+      until: { event: jump, shown: 90, runs: RUNS },
     });
     expect(tallies.length).toBeLessThanOrEqual(24);
   });
@@ -61,7 +62,11 @@ describe('the points', () => {
 });
 
 describe('the jump', () => {
-  const tally = (event: number, shown: number): { event: number; shown: number; runs: number } => ({ event, shown, runs: RUNS });
+  const tally = (event: number, shown: number): { event: number; shown: number; runs: number } => ({
+    event,
+    shown,
+    runs: RUNS,
+  });
 
   test('is none where the probability falls or stays', () => {
     expect(jumpOf([tally(0, 97), tally(10, 60), tally(20, 62)])).toBeNull();

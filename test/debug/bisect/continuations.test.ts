@@ -33,7 +33,11 @@ describe('continuations', () => {
   });
 
   test('keep the reseeds of the run up to the event, and no later ones', () => {
-    const reseed = [{ atEvent: 5, seed: 'a' }, { atEvent: EVENT, seed: 'b' }, { atEvent: EVENT + 1, seed: 'c' }];
+    const reseed = [
+      { atEvent: 5, seed: 'a' },
+      { atEvent: EVENT, seed: 'b' },
+      { atEvent: EVENT + 1, seed: 'c' },
+    ];
     const [first] = continuations({ ...testCase, choices: { ...testCase.choices, reseed } }, EVENT, 1);
     expect(first?.choices.reseed).toEqual([...reseed.slice(0, 2), { atEvent: EVENT + 1, seed: 'bisect/1' }]);
   });
@@ -41,7 +45,9 @@ describe('continuations', () => {
   test('leave the faults as they are', () => {
     const faults = [{ at: 60_000, type: 'crash', node: 2, downUs: 1000 }] as const;
     for (const each of continuations(registerCase({ faults }), EVENT, 3)) {
-      expect(chronicle(each).lines.filter((line) => line.startsWith('60000 ') && line.includes('crashed 2'))).toHaveLength(1);
+      expect(
+        chronicle(each).lines.filter((line) => line.startsWith('60000 ') && line.includes('crashed 2')),
+      ).toHaveLength(1);
     }
   });
 });

@@ -15,7 +15,11 @@ describe('Wilson’s interval', () => {
   });
 
   test('is the same from the other side, and ends at 1 exactly where all have shown it', () => {
-    for (const [shown, runs] of [[3, 10], [50, 100], [0, 7]] as const) {
+    for (const [shown, runs] of [
+      [3, 10],
+      [50, 100],
+      [0, 7],
+    ] as const) {
       const [one, other] = [wilson(shown, runs), wilson(runs - shown, runs)];
       expect(one.low).toBeCloseTo(1 - other.high, 12);
       expect(one.high).toBeCloseTo(1 - other.low, 12);

@@ -54,37 +54,71 @@ function expectStory(lines: readonly string[], ...claims: readonly RegExp[]): vo
 describe('the story of', () => {
   test('a double vote holds both candidates, the first vote, the crash, the loss and the second vote', () => {
     const lines = told(explained(played(doubleVote, 'vote-not-persisted')));
-    expectStory(lines, /^node 1 .*becomes candidate of term 1/, /^node 3 .*becomes candidate of term 1/,
-      /^node 2 .*votes for node 1/, /^node 2 crashes/, /^node 2 starts .*has lost its vote for node 1 in term 1/,
-      /^node 2 .*votes for node 3 in term 1/);
+    expectStory(
+      lines,
+      /^node 1 .*becomes candidate of term 1/,
+      /^node 3 .*becomes candidate of term 1/,
+      /^node 2 .*votes for node 1/,
+      /^node 2 crashes/,
+      /^node 2 starts .*has lost its vote for node 1 in term 1/,
+      /^node 2 .*votes for node 3 in term 1/,
+    );
     expect(lines.length).toBeLessThanOrEqual(8);
   });
 
   test('two leaders of one term holds the votes of both', () => {
     const lines = told(explained(played(doubleVote, 'vote-not-persisted'), raftSystem, 'election-safety'));
-    expectStory(lines, /^node 2 .*votes for node 1/, /^node 1 .*becomes leader of term 1/, /has lost its vote/,
-      /^node 2 .*votes for node 3/, /^node 3 .*becomes leader of term 1/);
+    expectStory(
+      lines,
+      /^node 2 .*votes for node 1/,
+      /^node 1 .*becomes leader of term 1/,
+      /has lost its vote/,
+      /^node 2 .*votes for node 3/,
+      /^node 3 .*becomes leader of term 1/,
+    );
   });
 
   test('Figure 8 holds the elections of both leaders, the old entry, its commitment, and who leads without it', () => {
     const lines = told(explained(played(figure8, 'commit-prior-term')));
-    expectStory(lines, /^node 1 .*becomes leader of term 2/, /^node 1 .*appends entry 2 \(term 2/, /^node 5 .*becomes leader of term 3/,
-      /^node 5 .*appends entry 2 \(term 3/, /^node 1 .*becomes leader of term 4/, /^node 3 .*sent in term 4\).* appends entry 2 \(term 2/,
-      /^node 1 .*commits up to index 2/, /^node 5 .*becomes leader of term 5/);
+    expectStory(
+      lines,
+      /^node 1 .*becomes leader of term 2/,
+      /^node 1 .*appends entry 2 \(term 2/,
+      /^node 5 .*becomes leader of term 3/,
+      /^node 5 .*appends entry 2 \(term 3/,
+      /^node 1 .*becomes leader of term 4/,
+      /^node 3 .*sent in term 4\).* appends entry 2 \(term 2/,
+      /^node 1 .*commits up to index 2/,
+      /^node 5 .*becomes leader of term 5/,
+    );
     expect(lines.length).toBeLessThanOrEqual(30);
   });
 
   test('an acknowledgement before its time holds the append that it is for, and the commitment', () => {
-    expectStory(told(explained(played(acknowledgement, 'ack-before-sync'))), /appends entry \d+.*acknowledgement/, /commits up to/);
+    expectStory(
+      told(explained(played(acknowledgement, 'ack-before-sync'))),
+      /appends entry \d+.*acknowledgement/,
+      /commits up to/,
+    );
   });
 
   test('two changes of the membership holds both configurations', () => {
-    expectStory(told(explained(played(twoAdds, 'single-no-term-commit'))), /new configuration \(voters/, /becomes leader/, /new configuration \(voters/);
+    expectStory(
+      told(explained(played(twoAdds, 'single-no-term-commit'))),
+      /new configuration \(voters/,
+      /becomes leader/,
+      /new configuration \(voters/,
+    );
   });
 
   test.each([
     ['vote-not-persisted', 'one-vote-per-term', undefined, [/has lost its vote/, /votes for node/]],
-    ['commit-prior-term', 'leader-completeness', undefined, [/becomes leader/, /commits up to index/, /becomes leader/]],
+    [
+      'commit-prior-term',
+      'leader-completeness',
+      undefined,
+      [/becomes leader/, /commits up to index/, /becomes leader/],
+    ],
     ['no-uptodate', 'leader-completeness', undefined, [/commits up to index/, /becomes leader/]],
     ['ack-before-sync', 'committed-on-quorum', undefined, [/acknowledgement/, /commits up to index/]],
     ['single-no-term-commit', 'leader-completeness', 'membership', [/new configuration/, /becomes leader/]],
@@ -106,8 +140,9 @@ describe('the story of', () => {
   });
 
   test('what did not happen is what did since it was waited for, from the heal on', () => {
-    const explanations = failingCases({ mutant: 'no-noop', checker: 'liveness-after-heal' }, 6)
-      .map((testCase) => explained(testCase, raftSystem, 'liveness-after-heal'));
+    const explanations = failingCases({ mutant: 'no-noop', checker: 'liveness-after-heal' }, 6).map((testCase) =>
+      explained(testCase, raftSystem, 'liveness-after-heal'),
+    );
     for (const explanation of explanations) {
       const { violation, slice } = explanation;
       expect(violation).toMatchObject({ checker: 'liveness-after-heal', awaitedSince: slice.steps[0]?.traced.event });

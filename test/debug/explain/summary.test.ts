@@ -38,6 +38,8 @@ test('what happened before a timer was set is left out', () => {
 });
 
 test('there are at most ten steps, the latest and those of the violation', () => {
-  const steps = Array.from({ length: 20 }, (_, i) => part(i === 0 ? 'violation' : 'ordinary', ...(i === 0 ? [] : [i - 1])));
+  const steps = Array.from({ length: 20 }, (_, i) =>
+    part(i === 0 ? 'violation' : 'ordinary', ...(i === 0 ? [] : [i - 1])),
+  );
   expect(chosen(...steps)).toEqual([0, 11, 12, 13, 14, 15, 16, 17, 18, 19]);
 });

@@ -41,7 +41,9 @@ function look(options: ClusterOptions, script: (cluster: Cluster) => void): Case
 describe('decisions', () => {
   test('say how what could go either way goes', () => {
     const decisions = {
-      'timer/3/election/1': 151_000, 'timer/1/election/1': 290_000, 'net/3>2/requestVote/1/lost': true,
+      'timer/3/election/1': 151_000,
+      'timer/1/election/1': 290_000,
+      'net/3>2/requestVote/1/lost': true,
     };
     const recorded = look({ nodes: 3, decisions }, (cluster) => {
       expect(cluster.until('a leader', () => cluster.leader(), { withinMs: 1000 })).toBe(3);
@@ -57,7 +59,9 @@ describe('decisions', () => {
     ['net/1>2/appendEntries/1/lost', 3, 'must be true or false'],
     ['timers/1', 3, 'is not the name of a decision'],
   ])('%s: %s is refused', (id, value, reason) => {
-    const { checks, passed } = play((world) => { world.cluster({ nodes: 3, decisions: { [id]: value } }); });
+    const { checks, passed } = play((world) => {
+      world.cluster({ nodes: 3, decisions: { [id]: value } });
+    });
     expect(passed).toBe(false);
     expect(checks[0]?.detail).toContain(reason);
   });
@@ -66,7 +70,10 @@ describe('decisions', () => {
 describe('triggers', () => {
   test('strike at their moment, and not before', () => {
     const trigger = {
-      when: { point: 'becomes-leader', nth: 1, side: 'after' }, type: 'crash', node: 'subject', downUs: 50_000,
+      when: { point: 'becomes-leader', nth: 1, side: 'after' },
+      type: 'crash',
+      node: 'subject',
+      downUs: 50_000,
     } as const;
     const recorded = look({ nodes: 3, triggers: [trigger] }, (cluster) => {
       cluster.until('node 1 stands', () => cluster.role(1) === 'candidate', { withinMs: 1000 });
@@ -81,8 +88,10 @@ describe('triggers', () => {
 
   test('a point that is none is refused', () => {
     const { checks } = play((world) => {
-      world.cluster({ nodes: 3, triggers: [
-        { when: { point: 'becomes-king', nth: 1, side: 'after' }, type: 'crash', node: 'subject' }] });
+      world.cluster({
+        nodes: 3,
+        triggers: [{ when: { point: 'becomes-king', nth: 1, side: 'after' }, type: 'crash', node: 'subject' }],
+      });
     });
     expect(checks[0]?.detail).toContain('plan.faults[0].when.point: names an unknown point of raft');
   });
@@ -91,16 +100,21 @@ describe('triggers', () => {
 describe('the world', () => {
   test('is in the recorded Case as it was given', () => {
     const latency = { minUs: 100, medianUs: 3_000, tailPpm: 5, maxUs: 90_000 };
-    const recorded = look({
-      nodes: 3,
-      world: {
-        network: { latency, fifo: true, bulkBandwidth: 1_000_000 }, disk: { tornPpm: 7 },
-        clocks: { driftPpm: { 2: 400_000 } }, workload: { timeoutUs: 70_000 },
+    const recorded = look(
+      {
+        nodes: 3,
+        world: {
+          network: { latency, fifo: true, bulkBandwidth: 1_000_000 },
+          disk: { tornPpm: 7 },
+          clocks: { driftPpm: { 2: 400_000 } },
+          workload: { timeoutUs: 70_000 },
+        },
       },
-    }, (cluster) => {
-      // Its clock is so much faster that it is the first to time out.
-      expect(cluster.until('a leader', () => cluster.leader(), { withinMs: 1000 })).toBe(2);
-    });
+      (cluster) => {
+        // Its clock is so much faster that it is the first to time out.
+        expect(cluster.until('a leader', () => cluster.leader(), { withinMs: 1000 })).toBe(2);
+      },
+    );
     const { network, disk, clocks, workload } = recorded.plan;
     expect(network).toMatchObject({ latency, fifo: true, bulkBandwidth: 1_000_000, lossPpm: 0, held: false });
     expect(disk).toEqual({ sync: { minUs: 500, medianUs: 500, tailPpm: 0, maxUs: 500 }, tornPpm: 7 });
@@ -189,8 +203,10 @@ describe('clients by number', () => {
     expect(recorded.plan.faults).toMatchObject([{ type: 'fireTimer' }, { client: 7 }, { client: 8 }]);
   });
 
-  test('a number of the workload\'s own is refused', () => {
-    const { checks } = play((world) => { world.cluster({ nodes: 1, clients: 2 }).client(2); });
+  test("a number of the workload's own is refused", () => {
+    const { checks } = play((world) => {
+      world.cluster({ nodes: 1, clients: 2 }).client(2);
+    });
     expect(checks[0]?.detail).toContain('the number of a client must be above those of the workload');
   });
 });
@@ -225,10 +241,30 @@ describe('recovery', () => {
   });
 
   test.each([
-    ['an action', (cluster: Cluster): void => { cluster.timeout(1); }],
-    ['time', (cluster: Cluster): void => { cluster.run(1); }],
-    ['a condition', (cluster: Cluster): void => { cluster.until('x', () => true, { withinMs: 1 }); }],
-    ['another recovery', (cluster: Cluster): void => { cluster.recover({ withinMs: 1 }); }],
+    [
+      'an action',
+      (cluster: Cluster): void => {
+        cluster.timeout(1);
+      },
+    ],
+    [
+      'time',
+      (cluster: Cluster): void => {
+        cluster.run(1);
+      },
+    ],
+    [
+      'a condition',
+      (cluster: Cluster): void => {
+        cluster.until('x', () => true, { withinMs: 1 });
+      },
+    ],
+    [
+      'another recovery',
+      (cluster: Cluster): void => {
+        cluster.recover({ withinMs: 1 });
+      },
+    ],
   ])('nothing comes after it: %s is refused', (_what, late) => {
     const { checks } = play((world) => {
       const cluster = world.cluster({ nodes: 3 });
@@ -248,7 +284,9 @@ describe('recovery', () => {
   test('what is due in the microsecond of the heal comes behind it, as in the run of a Case', () => {
     // Node 1 times out, and its messages arrive, at whole milliseconds.
     for (const afterMs of [150, 151, 152]) {
-      look({ nodes: 3 }, (cluster) => { cluster.recover({ afterMs, withinMs: 20_000 }); });
+      look({ nodes: 3 }, (cluster) => {
+        cluster.recover({ afterMs, withinMs: 20_000 });
+      });
     }
   });
 });

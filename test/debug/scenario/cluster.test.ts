@@ -47,7 +47,10 @@ describe('a held network', () => {
     look(held, (cluster) => {
       cluster.timeout(1);
       cluster.run(60_000);
-      expect(cluster.messages({ kind: 'requestVote' }).map(({ name }) => name)).toEqual(['1>2/requestVote/1', '1>3/requestVote/1']);
+      expect(cluster.messages({ kind: 'requestVote' }).map(({ name }) => name)).toEqual([
+        '1>2/requestVote/1',
+        '1>3/requestVote/1',
+      ]);
       expect(cluster.votedFor(2)).toBeNull();
       cluster.deliver({ to: 2 });
       expect(cluster.votedFor(2)).toBe(1);
@@ -71,7 +74,9 @@ describe('a held network', () => {
       cluster.timeout(2);
       expect(cluster.messages({ from: [1, 2], to: 3 }).map(({ from }) => from)).toEqual([1, 2]);
       expect(cluster.messages({ kind: 'appendEntries' })).toEqual([]);
-      expect(cluster.messages({ where: (message) => message.type === 'requestVote' && message.candidate === 2 })).toHaveLength(2);
+      expect(
+        cluster.messages({ where: (message) => message.type === 'requestVote' && message.candidate === 2 }),
+      ).toHaveLength(2);
     });
   });
 
@@ -79,7 +84,10 @@ describe('a held network', () => {
     look(held, (cluster) => {
       cluster.duplicateNext(1, 2, 'requestVote');
       cluster.timeout(1);
-      expect(cluster.messages({ to: 2 }).map(({ name }) => name)).toEqual(['1>2/requestVote/1', '1>2/requestVote/1/copy']);
+      expect(cluster.messages({ to: 2 }).map(({ name }) => name)).toEqual([
+        '1>2/requestVote/1',
+        '1>2/requestVote/1/copy',
+      ]);
       expect(cluster.deliverAll({ to: 2 })).toBe(2);
       expect(cluster.messages({ from: 2 })).toHaveLength(2);
     });
@@ -143,7 +151,12 @@ describe('faults', () => {
   test('a node that is down has a log, on its disk, and no role', () => {
     look({ ...held, log: [1] }, (cluster) => {
       cluster.crash(2);
-      expect([cluster.isUp(2), cluster.role(2), cluster.log(2), cluster.commitIndex(2)]).toEqual([false, 'down', [1], 0]);
+      expect([cluster.isUp(2), cluster.role(2), cluster.log(2), cluster.commitIndex(2)]).toEqual([
+        false,
+        'down',
+        [1],
+        0,
+      ]);
       expect(cluster.propose(2, put('x', 1)).answer).toBeNull();
       cluster.restart(2);
       expect([cluster.role(2), cluster.log(2)]).toEqual(['follower', [1]]);
@@ -213,24 +226,40 @@ describe('what goes wrong', () => {
   });
 
   test.each<readonly [string, (cluster: Cluster) => () => boolean, string]>([
-    ['that the node refused names the request and the reason', (cluster) => {
-      const write = cluster.propose(1, promoteLearner(2));
-      return () => write.answer?.type === 'ok';
-    }, 'not within 20 ms; node 1 refused the request to promote learner 2 to voter (not a learner)'],
-    ['to a follower names it even if the condition looks elsewhere', (cluster) => {
-      cluster.propose(2, put('x', 1));
-      return () => cluster.value(2, 'x') === 1;
-    }, 'not within 20 ms; node 2 refused the request to put x=1 because it is not the leader (node 1 is)'],
-    ['to a node that is down says so', (cluster) => {
-      cluster.crash(1);
-      const write = cluster.propose(1, put('x', 1));
-      return () => write.outcome === null;
-    }, 'not within 20 ms; node 1 was down and did not receive the request to put x=1'],
-    ['without an answer says so', (cluster) => {
-      cluster.isolate(1);
-      const write = cluster.propose(1, put('x', 1));
-      return () => write.answer?.type === 'ok';
-    }, 'not within 20 ms; node 1 has not answered the request to put x=1'],
+    [
+      'that the node refused names the request and the reason',
+      (cluster) => {
+        const write = cluster.propose(1, promoteLearner(2));
+        return () => write.answer?.type === 'ok';
+      },
+      'not within 20 ms; node 1 refused the request to promote learner 2 to voter (not a learner)',
+    ],
+    [
+      'to a follower names it even if the condition looks elsewhere',
+      (cluster) => {
+        cluster.propose(2, put('x', 1));
+        return () => cluster.value(2, 'x') === 1;
+      },
+      'not within 20 ms; node 2 refused the request to put x=1 because it is not the leader (node 1 is)',
+    ],
+    [
+      'to a node that is down says so',
+      (cluster) => {
+        cluster.crash(1);
+        const write = cluster.propose(1, put('x', 1));
+        return () => write.outcome === null;
+      },
+      'not within 20 ms; node 1 was down and did not receive the request to put x=1',
+    ],
+    [
+      'without an answer says so',
+      (cluster) => {
+        cluster.isolate(1);
+        const write = cluster.propose(1, put('x', 1));
+        return () => write.answer?.type === 'ok';
+      },
+      'not within 20 ms; node 1 has not answered the request to put x=1',
+    ],
   ])('a wait for a request %s', (_what, begin, detail) => {
     const { checks } = play((world) => {
       const cluster = world.cluster({ nodes: 3 });
@@ -248,23 +277,65 @@ describe('what goes wrong', () => {
       cluster.timeout(1);
       cluster.deliver({ kind: 'appendEntries', to: 2 });
     });
-    expect(checks).toEqual([{
-      description: 'a message in flight: appendEntries to node 2', passed: false,
-      detail: 'in flight: 1>2/requestVote/1, 1>3/requestVote/1',
-    }]);
+    expect(checks).toEqual([
+      {
+        description: 'a message in flight: appendEntries to node 2',
+        passed: false,
+        detail: 'in flight: 1>2/requestVote/1, 1>3/requestVote/1',
+      },
+    ]);
   });
 
   test.each([
-    ['a script that throws', (): void => { throw new TypeError('oops'); }, 'TypeError: oops'],
-    ['an unknown node', (world: ScenarioWorld): void => { world.cluster(held).crash(4); }, 'no such node in this cluster: 4'],
-    ['a cluster of none', (world: ScenarioWorld): void => { world.cluster({ nodes: 0 }); }, 'a cluster has 1 to 15 nodes'],
-    ['two clusters of one name', (world: ScenarioWorld): void => { world.cluster(held); world.cluster(held); }, 'needs its own name'],
-    ['a condition that throws', (world: ScenarioWorld): void => {
-      world.cluster(held).until('never', () => { throw new RangeError('mine'); }, { withinMs: 1 });
-    }, 'RangeError: mine'],
-    ['time that runs backwards', (world: ScenarioWorld): void => {
-      world.cluster(held).run(-1);
-    }, 'a duration must be a whole number of microseconds'],
+    [
+      'a script that throws',
+      (): void => {
+        throw new TypeError('oops');
+      },
+      'TypeError: oops',
+    ],
+    [
+      'an unknown node',
+      (world: ScenarioWorld): void => {
+        world.cluster(held).crash(4);
+      },
+      'no such node in this cluster: 4',
+    ],
+    [
+      'a cluster of none',
+      (world: ScenarioWorld): void => {
+        world.cluster({ nodes: 0 });
+      },
+      'a cluster has 1 to 15 nodes',
+    ],
+    [
+      'two clusters of one name',
+      (world: ScenarioWorld): void => {
+        world.cluster(held);
+        world.cluster(held);
+      },
+      'needs its own name',
+    ],
+    [
+      'a condition that throws',
+      (world: ScenarioWorld): void => {
+        world.cluster(held).until(
+          'never',
+          () => {
+            throw new RangeError('mine');
+          },
+          { withinMs: 1 },
+        );
+      },
+      'RangeError: mine',
+    ],
+    [
+      'time that runs backwards',
+      (world: ScenarioWorld): void => {
+        world.cluster(held).run(-1);
+      },
+      'a duration must be a whole number of microseconds',
+    ],
   ])('%s is a finding', (_what, script, message) => {
     const { passed, checks, violations } = play(script);
     expect(passed).toBe(false);
@@ -306,8 +377,15 @@ describe('clients of a script', () => {
       world.expect('the script ran', true);
     };
     expect(play(script).violations).toEqual([]);
-    const { violations } = playScenario({ title: 'a test', source: 'Raft', play: script }, { mutant: 'read-no-quorum' });
-    expect(violations.map(({ checker }) => checker)).toEqual(['read-indexes', 'linearizability-online', 'linearizability']);
+    const { violations } = playScenario(
+      { title: 'a test', source: 'Raft', play: script },
+      { mutant: 'read-no-quorum' },
+    );
+    expect(violations.map(({ checker }) => checker)).toEqual([
+      'read-indexes',
+      'linearizability-online',
+      'linearizability',
+    ]);
   });
 
   test('have numbers above those of the workload', () => {
@@ -317,7 +395,8 @@ describe('clients of a script', () => {
       cluster.client().ask(1, put('x', 2));
       world.expect('the script ran', true);
     });
-    const numbers = clusters.flatMap(({ case: { plan } }) => plan.faults)
+    const numbers = clusters
+      .flatMap(({ case: { plan } }) => plan.faults)
       .map((fault) => (fault.type === 'request' ? fault.client : null));
     expect(numbers).toEqual([3, 4]);
   });

@@ -5,8 +5,19 @@ import { describe, expect, test } from 'vitest';
 import type { Cluster } from '../../../src/debug/scenario/cluster.ts';
 import type { ClusterOptions } from '../../../src/debug/scenario/cluster-plan.ts';
 import {
-  addLearner, addVoter, append, changeVoters, get, inSession, openSession, promoteLearner, put, read,
-  removeNode, takeSnapshot, transferLeadership,
+  addLearner,
+  addVoter,
+  append,
+  changeVoters,
+  get,
+  inSession,
+  openSession,
+  promoteLearner,
+  put,
+  read,
+  removeNode,
+  takeSnapshot,
+  transferLeadership,
 } from '../../../src/debug/scenario/commands.ts';
 import { playScenario } from '../../../src/debug/scenario/scenario.ts';
 import { run } from '../../../src/run/run.ts';
@@ -17,10 +28,14 @@ const simple = (...voters: readonly number[]) => ({ voters, oldVoters: null, lea
 
 /** Plays a script on one cluster that breaks no rule, and whose Case is the same run. */
 function look(options: ClusterOptions, script: (cluster: Cluster) => void): void {
-  const { checks, violations, clusters } = playScenario({ title: 'a test', source: 'Raft', play: (world) => {
-    script(world.cluster(options));
-    world.expect('the script ran', true);
-  } });
+  const { checks, violations, clusters } = playScenario({
+    title: 'a test',
+    source: 'Raft',
+    play: (world) => {
+      script(world.cluster(options));
+      world.expect('the script ran', true);
+    },
+  });
   expect(checks.filter((check) => !check.passed)).toEqual([]);
   expect(violations).toEqual([]);
   for (const { case: recorded, digest } of clusters) expect(run(recorded, raftSystem).digest).toBe(digest);
@@ -30,8 +45,12 @@ describe('who belongs to a cluster', () => {
   const held: ClusterOptions = { nodes: 5, voters: [1, 2, 3], network: 'held' };
 
   test('all nodes, unless voters or learners are named', () => {
-    look({ nodes: 3, network: 'held' }, (cluster) => { expect(cluster.configuration(1)).toEqual(simple(1, 2, 3)); });
-    look(held, (cluster) => { expect(cluster.configuration(4)).toEqual(simple(1, 2, 3)); });
+    look({ nodes: 3, network: 'held' }, (cluster) => {
+      expect(cluster.configuration(1)).toEqual(simple(1, 2, 3));
+    });
+    look(held, (cluster) => {
+      expect(cluster.configuration(4)).toEqual(simple(1, 2, 3));
+    });
     look({ nodes: 4, learners: [4], network: 'held' }, (cluster) => {
       expect(cluster.configuration(2)).toEqual({ voters: [1, 2, 3], oldVoters: null, learners: [4] });
     });

@@ -23,11 +23,13 @@ test('leader completeness falls when S5 wins term 5, state machine safety when i
 });
 
 test('the overwritten entry is shown: the one of term 2, by the one of term 3, on all nodes', () => {
-  expect(broken.clusters[0]?.overwritten).toEqual([{
-    index: 2,
-    applied: { term: 2, command: { type: 'put', key: 'x', value: 2 }, by: 1 },
-    now: { term: 3, command: { type: 'put', key: 'x', value: 3 }, on: [1, 2, 3, 4, 5] },
-  }]);
+  expect(broken.clusters[0]?.overwritten).toEqual([
+    {
+      index: 2,
+      applied: { term: 2, command: { type: 'put', key: 'x', value: 2 }, by: 1 },
+      now: { term: 3, command: { type: 'put', key: 'x', value: 3 }, on: [1, 2, 3, 4, 5] },
+    },
+  ]);
 });
 
 test('with the rule nothing is overwritten that had been applied', () => {
@@ -35,5 +37,9 @@ test('with the rule nothing is overwritten that had been applied', () => {
 });
 
 function inShort(line: StoryLine): string {
-  return line.type === 'text' ? line.text : line.type === 'check' ? line.check.description : `! ${line.violation.checker}`;
+  return line.type === 'text'
+    ? line.text
+    : line.type === 'check'
+      ? line.check.description
+      : `! ${line.violation.checker}`;
 }

@@ -10,37 +10,83 @@ import { run } from '../../../src/run/run.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 
 const folder = new URL('../../../scenarios/', import.meta.url);
-const files = readdirSync(fileURLToPath(folder)).filter((file) => file.endsWith('.ts')).sort();
+const files = readdirSync(fileURLToPath(folder))
+  .filter((file) => file.endsWith('.ts'))
+  .sort();
 const scenarios = await Promise.all(files.map(load));
-const twins = scenarios.flatMap(({ name, scenario }) => Object.entries(scenario.brokenBy ?? {})
-  .map(([mutant, checkers]) => ({ name, scenario, mutant, checkers })));
+const twins = scenarios.flatMap(({ name, scenario }) =>
+  Object.entries(scenario.brokenBy ?? {}).map(([mutant, checkers]) => ({ name, scenario, mutant, checkers })),
+);
 
 test('there are the scenarios that the paper calls for', () => {
-  expect(files.map((file) => file.replace('.ts', ''))).toEqual(expect.arrayContaining([
-    // Elections, replication, commitment: Raft §5, Fig. 7, Fig. 8; and what its authors leave open.
-    'acknowledgement-waits-for-the-disk', 'candidate-recognizes-the-leader', 'candidate-that-cannot-win',
-    'commit-index-never-falls', 'constrained-election', 'double-vote-after-a-crash', 'follower-of-a-later-term',
-    'late-acknowledgement', 'longer-log-of-an-older-term', 'refused-pre-vote-tells-the-term',
-    'duplicate-and-reordered-appends', 'even-sized-cluster', 'figure-7', 'figure-8', 'lagging-follower-catches-up',
-    'late-votes', 'vote-waits-for-the-disk',
-    'leader-commits-before-its-own-disk', 'leader-crash-and-failover', 'old-leader-in-a-minority-partition',
-    'partial-partition-checkquorum', 'partial-partition-prevote', 'split-vote',
-    // What is under way, and the journal.
-    'crash-while-a-suffix-goes', 'full-window-is-asked-about', 'late-rejection-is-ignored',
-    'overwritten-write-is-no-acknowledgement', 'torn-end-of-a-journal',
-    // Membership: Raft §6, diss. ch. 4 and its erratum; and leadership transfer, §3.10.
-    'configuration-rolled-back', 'joint-configuration-survives-its-leader', 'joint-consensus',
-    'only-the-removed-can-win', 'leadership-transfer', 'learner-catches-up-and-is-promoted', 'membership-bug-add-and-remove',
-    'membership-bug-two-adds', 'membership-bug-two-removes', 'removed-leader-steps-down',
-    'removed-node-cannot-disturb', 'switching-configurations-at-once', 'two-changes-at-once',
-    // Snapshots: Raft §7, diss. ch. 5.
-    'behind-a-compacted-log', 'crash-between-snapshot-and-trim', 'first-append-arrives-again', 'late-snapshot-is-ignored', 'snapshot-in-chunks', 'snapshot-meets-a-suffix',
-    'snapshot-of-a-joint-configuration',
-    // Sessions and reads: Raft §8, diss. ch. 6.
-    'an-answer-that-nobody-knows', 'an-old-refusal-confirms-nothing', 'follower-read', 'lease-and-blocking-disk', 'lease-reads', 'leases-need-sticky-voters', 'minority-leader-cannot-serve-reads',
-    'new-leader-reads-wait-for-its-no-op', 'retry-takes-effect-once', 'session-expires-by-the-logs-clock',
-    'stale-read-in-order',
-  ]));
+  expect(files.map((file) => file.replace('.ts', ''))).toEqual(
+    expect.arrayContaining([
+      // Elections, replication, commitment: Raft §5, Fig. 7, Fig. 8; and what its authors leave open.
+      'acknowledgement-waits-for-the-disk',
+      'candidate-recognizes-the-leader',
+      'candidate-that-cannot-win',
+      'commit-index-never-falls',
+      'constrained-election',
+      'double-vote-after-a-crash',
+      'follower-of-a-later-term',
+      'late-acknowledgement',
+      'longer-log-of-an-older-term',
+      'refused-pre-vote-tells-the-term',
+      'duplicate-and-reordered-appends',
+      'even-sized-cluster',
+      'figure-7',
+      'figure-8',
+      'lagging-follower-catches-up',
+      'late-votes',
+      'vote-waits-for-the-disk',
+      'leader-commits-before-its-own-disk',
+      'leader-crash-and-failover',
+      'old-leader-in-a-minority-partition',
+      'partial-partition-checkquorum',
+      'partial-partition-prevote',
+      'split-vote',
+      // What is under way, and the journal.
+      'crash-while-a-suffix-goes',
+      'full-window-is-asked-about',
+      'late-rejection-is-ignored',
+      'overwritten-write-is-no-acknowledgement',
+      'torn-end-of-a-journal',
+      // Membership: Raft §6, diss. ch. 4 and its erratum; and leadership transfer, §3.10.
+      'configuration-rolled-back',
+      'joint-configuration-survives-its-leader',
+      'joint-consensus',
+      'only-the-removed-can-win',
+      'leadership-transfer',
+      'learner-catches-up-and-is-promoted',
+      'membership-bug-add-and-remove',
+      'membership-bug-two-adds',
+      'membership-bug-two-removes',
+      'removed-leader-steps-down',
+      'removed-node-cannot-disturb',
+      'switching-configurations-at-once',
+      'two-changes-at-once',
+      // Snapshots: Raft §7, diss. ch. 5.
+      'behind-a-compacted-log',
+      'crash-between-snapshot-and-trim',
+      'first-append-arrives-again',
+      'late-snapshot-is-ignored',
+      'snapshot-in-chunks',
+      'snapshot-meets-a-suffix',
+      'snapshot-of-a-joint-configuration',
+      // Sessions and reads: Raft §8, diss. ch. 6.
+      'an-answer-that-nobody-knows',
+      'an-old-refusal-confirms-nothing',
+      'follower-read',
+      'lease-and-blocking-disk',
+      'lease-reads',
+      'leases-need-sticky-voters',
+      'minority-leader-cannot-serve-reads',
+      'new-leader-reads-wait-for-its-no-op',
+      'retry-takes-effect-once',
+      'session-expires-by-the-logs-clock',
+      'stale-read-in-order',
+    ]),
+  );
 });
 
 test('every known bug of Raft is the broken twin of a scenario', () => {
@@ -111,6 +157,6 @@ function expectEqualCases({ clusters }: ScenarioResult): void {
 
 async function load(file: string): Promise<{ readonly name: string; readonly scenario: Scenario }> {
   const { href } = pathToFileURL(fileURLToPath(new URL(file, folder)));
-  const module: { readonly default: Scenario } = await import(href) as never;
+  const module: { readonly default: Scenario } = (await import(href)) as never;
   return { name: file.replace('.ts', ''), scenario: module.default };
 }

@@ -7,7 +7,14 @@ import { show } from '../../../src/debug/scenario/show.ts';
 test.each([
   [[1, 1, 2], '1 1 2'],
   [[[1, 1], [1]], '1 1 | 1'],
-  [[[1, 3], [1, 3], [1, 3]], 'each 1 3'],
+  [
+    [
+      [1, 3],
+      [1, 3],
+      [1, 3],
+    ],
+    'each 1 3',
+  ],
   [[[1], [], [1]], '1 | none | 1'],
   [[3, [1, 2]], '3 | 1 2'],
   [[], 'none'],
@@ -24,13 +31,30 @@ test.each([
 
 describe('equality', () => {
   test.each([
-    [1, 1], ['x', 'x'], [null, null], [[1, [2]], [1, [2]]], [{ a: 1, b: 2 }, { b: 2, a: 1 }], [undefined, undefined],
+    [1, 1],
+    ['x', 'x'],
+    [null, null],
+    [
+      [1, [2]],
+      [1, [2]],
+    ],
+    [
+      { a: 1, b: 2 },
+      { b: 2, a: 1 },
+    ],
+    [undefined, undefined],
   ])('%j equals %j', (a, b) => {
     expect(isEqual(a, b)).toBe(true);
   });
 
   test.each([
-    [1, '1'], [null, undefined], [[1], [1, 2]], [[], {}], [{ a: 1 }, { a: 1, b: undefined }], [{ a: 1 }, { b: 1 }], [0, false],
+    [1, '1'],
+    [null, undefined],
+    [[1], [1, 2]],
+    [[], {}],
+    [{ a: 1 }, { a: 1, b: undefined }],
+    [{ a: 1 }, { b: 1 }],
+    [0, false],
   ])('%j does not equal %j', (a, b) => {
     expect(isEqual(a, b)).toBe(false);
     expect(isEqual(b, a)).toBe(false);

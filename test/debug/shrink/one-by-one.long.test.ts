@@ -20,8 +20,12 @@ function drawn(seed: number, name = 'default', mutant?: string): Case {
 function measure(testCase: Case): readonly number[] {
   const { plan, choices } = testCase;
   return [
-    choices.fallback === 'seeded' ? 1 : 0, plan.nodes.length, plan.faults.length, Object.keys(choices.overrides).length,
-    complications(raftSystem).items(testCase).length, plan.phases.chaosUs,
+    choices.fallback === 'seeded' ? 1 : 0,
+    plan.nodes.length,
+    plan.faults.length,
+    Object.keys(choices.overrides).length,
+    complications(raftSystem).items(testCase).length,
+    plan.phases.chaosUs,
   ];
 }
 
@@ -50,23 +54,36 @@ function follow(from: Case, takes: (testCase: Case) => boolean, most = Infinity)
 
 describe('simpler Cases, one by one', () => {
   test('are Cases, each simpler than the one that it comes from, whichever of them are taken', () => {
-    fc.assert(fc.property(fc.nat(1000), fc.infiniteStream(fc.integer({ min: 0, max: 9 })), (seed, luck) => {
-      let last = drawn(seed, 'membership');
-      follow(last, (testCase) => {
-        const parsed = parseCase(testCase, [raftSystem]);
-        expect(parsed.ok ? [] : parsed.problems).toEqual([]);
-        expect(isBelow(measure(testCase), measure(last)), `${String(measure(testCase))} below ${String(measure(last))}`).toBe(true);
-        const takes = luck.next().value === 0;
-        if (takes) last = testCase;
-        return takes;
-      }, 80);
-    }), { numRuns: 2 });
+    fc.assert(
+      fc.property(fc.nat(1000), fc.infiniteStream(fc.integer({ min: 0, max: 9 })), (seed, luck) => {
+        let last = drawn(seed, 'membership');
+        follow(
+          last,
+          (testCase) => {
+            const parsed = parseCase(testCase, [raftSystem]);
+            expect(parsed.ok ? [] : parsed.problems).toEqual([]);
+            expect(
+              isBelow(measure(testCase), measure(last)),
+              `${String(measure(testCase))} below ${String(measure(last))}`,
+            ).toBe(true);
+            const takes = luck.next().value === 0;
+            if (takes) last = testCase;
+            return takes;
+          },
+          80,
+        );
+      }),
+      { numRuns: 2 },
+    );
   });
 
   test('name each node once in a partition that a trigger set off, with its subject by number', () => {
     const written = [...simpler(drawn(0, 'membership'), raftSystem, { pass: 1, size: Infinity })].slice(0, 8);
-    const groups = written.flatMap(({ testCase }) => testCase.plan.faults.flatMap((fault) =>
-      (fault.type === 'partition' && 'at' in fault ? [fault.groups.flat()] : [])));
+    const groups = written.flatMap(({ testCase }) =>
+      testCase.plan.faults.flatMap((fault) =>
+        fault.type === 'partition' && 'at' in fault ? [fault.groups.flat()] : [],
+      ),
+    );
     expect(groups.length).toBeGreaterThan(0);
     for (const members of groups) expect(new Set(members).size).toBe(members.length);
   });

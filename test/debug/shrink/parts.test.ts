@@ -48,7 +48,9 @@ describe('writing a run out', () => {
   });
 
   test('comes to the same violation at about the same event, in its most faithful way', () => {
-    const faithful = ways.slice(0, 8).map((way) => run(way, raftSystem))
+    const faithful = ways
+      .slice(0, 8)
+      .map((way) => run(way, raftSystem))
       .find(({ violations }) => violations.some(({ signature }) => signature === found.violation.signature));
     expect(faithful).toBeDefined();
   });
@@ -67,13 +69,16 @@ describe('writing a run out', () => {
 
 describe('a Case from its file', () => {
   const retried = firstHarm('retry-no-dedupe');
-  const step = writeOut(cutBehind({
-    testCase: retried.testCase, timeUs: retried.violation.timeUs, event: retried.violation.event,
-  }), raftSystem).next();
+  const step = writeOut(
+    cutBehind({ testCase: retried.testCase, timeUs: retried.violation.timeUs, event: retried.violation.event }),
+    raftSystem,
+  ).next();
   const ways = step.done === true ? [] : Array.from({ length: step.value.count }, (_, i) => known(step.value.make(i)));
 
   test('runs as it did before it was written, also where one operation is attempted again and again', () => {
-    expect(ways.some(({ plan }) => plan.faults.some((fault) => fault.type === 'request' && fault.operation !== undefined))).toBe(true);
+    expect(
+      ways.some(({ plan }) => plan.faults.some((fault) => fault.type === 'request' && fault.operation !== undefined)),
+    ).toBe(true);
     for (const way of ways) {
       const read = parseCase(JSON.parse(formatCase(way)), [raftSystem]);
       expect(read.ok && run(read.testCase, raftSystem)).toEqual(run(way, raftSystem));
@@ -82,9 +87,23 @@ describe('a Case from its file', () => {
 
   test('in which a client asks twice for the same is no violation', () => {
     const command = { type: 'openSession' };
-    const faults: Fault[] = [1, 2, 3].map((i) => ({ at: 3_000_000 + 100 * i, type: 'request', node: 1, command, client: 1, operation: 1 }));
-    const { plan: { mutant: _mutant, ...plan }, ...rest } = known(ways[0] ?? null);
-    const twice: Case = { ...rest, plan: { ...plan, faults, phases: { chaosUs: 4_000_000, calmUs: 0 } }, choices: { fallback: 'calm', overrides: {} } };
+    const faults: Fault[] = [1, 2, 3].map((i) => ({
+      at: 3_000_000 + 100 * i,
+      type: 'request',
+      node: 1,
+      command,
+      client: 1,
+      operation: 1,
+    }));
+    const {
+      plan: { mutant: _mutant, ...plan },
+      ...rest
+    } = known(ways[0] ?? null);
+    const twice: Case = {
+      ...rest,
+      plan: { ...plan, faults, phases: { chaosUs: 4_000_000, calmUs: 0 } },
+      choices: { fallback: 'calm', overrides: {} },
+    };
     expect(run(JSON.parse(JSON.stringify(twice)) as Case, raftSystem).violations).toEqual([]);
     expect(run(twice, raftSystem).violations).toEqual([]);
   });
@@ -99,8 +118,13 @@ describe('a node that is not there', () => {
 
   test('takes its decisions along, and leaves those of others', () => {
     const overrides = {
-      'timer/2/election/1': 1, 'timer/12/election/1': 2, 'net/2>1/requestVote/2/delay': 3, 'net/1>2/requestVote/2/delay': 4,
-      'net/1>3/requestVote/2/delay': 5, 'disk/2/sync/1/time': 6, 'client/2/pace/2': 7,
+      'timer/2/election/1': 1,
+      'timer/12/election/1': 2,
+      'net/2>1/requestVote/2/delay': 3,
+      'net/1>2/requestVote/2/delay': 4,
+      'net/1>3/requestVote/2/delay': 5,
+      'disk/2/sync/1/time': 6,
+      'client/2/pace/2': 7,
     };
     const gone = known(withoutNode({ ...cut.testCase, choices: { fallback: 'calm', overrides } }, 2, raftSystem));
     expect(Object.values(gone.choices.overrides)).toEqual([2, 5, 7]);
@@ -122,9 +146,11 @@ describe('other names', () => {
 describe('sizes', () => {
   test('count faults, operations and decisions apart', () => {
     const sized: Case = {
-      ...cut.testCase, choices: { fallback: 'calm', overrides: { 'timer/1/election/1': 1 } },
+      ...cut.testCase,
+      choices: { fallback: 'calm', overrides: { 'timer/1/election/1': 1 } },
       plan: {
-        ...cut.testCase.plan, workload: { ...cut.testCase.plan.workload, clients: 0 },
+        ...cut.testCase.plan,
+        workload: { ...cut.testCase.plan.workload, clients: 0 },
         faults: [
           { at: 1, type: 'crash', node: 1 },
           { at: 2, type: 'request', node: 1, command: { type: 'get', key: 'x' }, client: 7 },
@@ -161,11 +187,19 @@ describe('the judge', () => {
     // Disks are lost, which nobody promises to stand; the mutant adds nothing.
     const profile = known(raftSystem.profiles.find(({ name }) => name === 'lost-disks') ?? null);
     const cases = Array.from({ length: 200 }, (_, seed) =>
-      drawCase(raftSystem, profile, seed, 'outcome', { mutant: 'timer-any-vote' }));
-    const lone = known(cases.find((testCase) => {
-      const { plan: { mutant: _mutant, ...plan } } = testCase;
-      return run(testCase, raftSystem).violations.length > 0 && run({ ...testCase, plan }, raftSystem).violations.length > 0;
-    }) ?? null);
+      drawCase(raftSystem, profile, seed, 'outcome', { mutant: 'timer-any-vote' }),
+    );
+    const lone = known(
+      cases.find((testCase) => {
+        const {
+          plan: { mutant: _mutant, ...plan },
+        } = testCase;
+        return (
+          run(testCase, raftSystem).violations.length > 0 &&
+          run({ ...testCase, plan }, raftSystem).violations.length > 0
+        );
+      }) ?? null,
+    );
     const target = known(run(lone, raftSystem).violations[0] ?? null);
     expect(violationIn(lone, raftSystem, { target, sparesTheUnbroken: false })).not.toBeNull();
     expect(violationIn(lone, raftSystem, { target, sparesTheUnbroken: true })).toBeNull();

@@ -24,7 +24,8 @@ function kept({ testCase }: FailingCase): readonly number[] {
 
 /** Tries each proposal in turn; says what is left, and how much was tried. */
 function converse(
-  conversation: Conversation, does: (left: readonly number[]) => boolean,
+  conversation: Conversation,
+  does: (left: readonly number[]) => boolean,
 ): { readonly left: readonly number[]; readonly attempts: number } {
   let attempts = 0;
   let step = conversation.next();
@@ -43,32 +44,44 @@ function converse(
 
 describe('reduce', () => {
   test('keeps just what is needed, wherever it stands', () => {
-    fc.assert(fc.property(wanted, (needed) => {
-      const { left } = converse(reduce(failing(61), decisions), (some) => needed.every((one) => some.includes(one)));
-      expect(left.toSorted((a, b) => a - b)).toEqual(needed.toSorted((a, b) => a - b));
-    }));
+    fc.assert(
+      fc.property(wanted, (needed) => {
+        const { left } = converse(reduce(failing(61), decisions), (some) => needed.every((one) => some.includes(one)));
+        expect(left.toSorted((a, b) => a - b)).toEqual(needed.toSorted((a, b) => a - b));
+      }),
+    );
   });
 
   test('leaves nothing of which a single element could still go', () => {
     // Not monotone: what is needed hangs on what is there.
-    fc.assert(fc.property(wanted, fc.nat(5), (some, modulus) => {
-      const does = (left: readonly number[]): boolean =>
-        left.length % (modulus + 1) === 61 % (modulus + 1) || some.every((one) => left.includes(one));
-      const { left } = converse(reduce(failing(61), decisions), does);
-      for (const one of left) expect(does(left.filter((other) => other !== one))).toBe(false);
-    }));
+    fc.assert(
+      fc.property(wanted, fc.nat(5), (some, modulus) => {
+        const does = (left: readonly number[]): boolean =>
+          left.length % (modulus + 1) === 61 % (modulus + 1) || some.every((one) => left.includes(one));
+        const { left } = converse(reduce(failing(61), decisions), does);
+        for (const one of left) expect(does(left.filter((other) => other !== one))).toBe(false);
+      }),
+    );
   });
 
   test('takes about as many attempts as there is to keep, times the logarithm of what there was', () => {
-    const { left, attempts } = converse(reduce(failing(1000), decisions), (some) => some.includes(77) && some.includes(800));
+    const { left, attempts } = converse(
+      reduce(failing(1000), decisions),
+      (some) => some.includes(77) && some.includes(800),
+    );
     expect(left).toEqual([77, 800]);
     expect(attempts).toBeLessThan(120);
   });
 
   test('tries variants where nothing goes as it is', () => {
     // Only odd ones can go, and only if the fallback is still.
-    const variants = { count: 2, vary: (testCase: FailingCase['testCase'], i: number) =>
-      ({ ...testCase, choices: { ...testCase.choices, fallback: i === 1 ? 'still' as const : 'calm' as const } }) };
+    const variants = {
+      count: 2,
+      vary: (testCase: FailingCase['testCase'], i: number) => ({
+        ...testCase,
+        choices: { ...testCase.choices, fallback: i === 1 ? ('still' as const) : ('calm' as const) },
+      }),
+    };
     const conversation = reduce(failing(4), decisions, variants);
     let step = conversation.next();
     while (step.done !== true) {

@@ -41,7 +41,9 @@ describe.each(CASES)('%s', (mutant, most, nodes) => {
     const outcome = run(small, raftSystem);
     expect(outcome.violations.map(({ signature }) => signature)).toContain(found.violation.signature);
     expect(small.expect).toEqual({
-      digest: outcome.digest, checker: found.violation.checker, signature: found.violation.signature,
+      digest: outcome.digest,
+      checker: found.violation.checker,
+      signature: found.violation.signature,
     });
   });
 

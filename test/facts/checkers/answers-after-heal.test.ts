@@ -21,33 +21,48 @@ test('a request that is sent after all faults have ended needs an answer', () =>
 });
 
 test.each<[string, (history: History, nodes: readonly FakeNode[]) => void]>([
-  ['it was answered', ({ checks: { facts } }) => {
-    const asked = asks();
-    facts.onHeal();
-    facts.onInvoked(asked);
-    facts.onReturned(asked, 1, null);
-  }],
-  ['its client gave up', ({ checks: { facts } }) => {
-    const asked = asks();
-    facts.onHeal();
-    facts.onInvoked(asked);
-    facts.onGivenUp(asked);
-  }],
-  ['it was sent before', ({ checks: { facts } }) => {
-    facts.onInvoked(asks());
-    facts.onHeal();
-  }],
-  ['it was sent a moment ago', (history) => {
-    history.checks.facts.onHeal();
-    history.nowUs = 1;
-    history.checks.facts.onInvoked(asks());
-  }],
-  ['most nodes are gone for good', ({ checks: { facts } }, nodes) => {
-    facts.onHeal();
-    facts.onRetired(at(nodes, 0));
-    facts.onRefusedToRun(2);
-    facts.onInvoked(asks());
-  }],
+  [
+    'it was answered',
+    ({ checks: { facts } }) => {
+      const asked = asks();
+      facts.onHeal();
+      facts.onInvoked(asked);
+      facts.onReturned(asked, 1, null);
+    },
+  ],
+  [
+    'its client gave up',
+    ({ checks: { facts } }) => {
+      const asked = asks();
+      facts.onHeal();
+      facts.onInvoked(asked);
+      facts.onGivenUp(asked);
+    },
+  ],
+  [
+    'it was sent before',
+    ({ checks: { facts } }) => {
+      facts.onInvoked(asks());
+      facts.onHeal();
+    },
+  ],
+  [
+    'it was sent a moment ago',
+    (history) => {
+      history.checks.facts.onHeal();
+      history.nowUs = 1;
+      history.checks.facts.onInvoked(asks());
+    },
+  ],
+  [
+    'most nodes are gone for good',
+    ({ checks: { facts } }, nodes) => {
+      facts.onHeal();
+      facts.onRetired(at(nodes, 0));
+      facts.onRefusedToRun(2);
+      facts.onInvoked(asks());
+    },
+  ],
 ])('nobody is blamed if %s', (_why, play) => {
   const { history, nodes } = cluster();
   play(history, nodes);

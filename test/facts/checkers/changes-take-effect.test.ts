@@ -16,7 +16,11 @@ function acknowledged(wanted: Wanted | null): History {
 }
 
 test.each<Wanted | null>([
-  null, { type: 'leader', node: 1 }, { type: 'member', node: 4 }, { type: 'voter', node: 3 }, { type: 'removed', node: 5 },
+  null,
+  { type: 'leader', node: 1 },
+  { type: 'member', node: 4 },
+  { type: 'voter', node: 3 },
+  { type: 'removed', node: 5 },
   { type: 'voters', voters: [3, 2, 1] },
 ])('a node may acknowledge %j', (wanted) => {
   expect(acknowledged(wanted).violations).toEqual([]);

@@ -104,7 +104,10 @@ test('nodes that have no vote do not count', () => {
 });
 
 test('in the step that replaces the configuration, a majority of the previous voters is enough', () => {
-  for (const [replaced, clauses] of [[configuration([1, 2, 3]), []], [null, ['not-on-a-quorum[commit]']]] as const) {
+  for (const [replaced, clauses] of [
+    [configuration([1, 2, 3]), []],
+    [null, ['not-on-a-quorum[commit]']],
+  ] as const) {
     const history = new History([CommitIsJustified]);
     const [a, b] = [history.node(1, [1]), history.node(2, [1])];
     history.lead(a, 1, [1, 2]);

@@ -31,7 +31,11 @@ test('what only a minority of disks holds is found, memory does not count', () =
 });
 
 test('a node that has not applied a committed configuration is judged by it all the same', () => {
-  const { history, nodes: [a, b, c], first } = cluster([[1, 1], [1], [1]]);
+  const {
+    history,
+    nodes: [a, b, c],
+    first,
+  } = cluster([[1, 1], [1], [1]]);
   if (a === undefined || b === undefined || c === undefined) throw new Error('no nodes');
   const old = first.configuration;
   history.configure(a, configuration([1]));
@@ -43,7 +47,11 @@ test('a node that has not applied a committed configuration is judged by it all 
 });
 
 test('a disk that loses what was committed is found when it does, and not while the loss is pending', () => {
-  const { history, nodes: [a, b], first } = cluster([[1, 1], [1, 1], [1]]);
+  const {
+    history,
+    nodes: [a, b],
+    first,
+  } = cluster([[1, 1], [1, 1], [1]]);
   if (a === undefined || b === undefined) throw new Error('no nodes');
   history.commit(first, 2);
   b.journal.log.items.length = 1;
@@ -56,7 +64,10 @@ test('a disk that loses what was committed is found when it does, and not while 
 });
 
 test('while a loss is pending, a disk that never held what was committed does not count', () => {
-  const { history, nodes: [a, b, c] } = cluster([[1, 2], [1], [1, 3]]);
+  const {
+    history,
+    nodes: [a, b, c],
+  } = cluster([[1, 2], [1], [1, 3]]);
   if (a === undefined || b === undefined || c === undefined) throw new Error('no nodes');
   history.truncate(c, 2);
   history.append(c, 2);
@@ -67,7 +78,10 @@ test('while a loss is pending, a disk that never held what was committed does no
 });
 
 test('a snapshot covers what it stands for', () => {
-  const { history, nodes: [a, b, c] } = cluster([[1, 1, 1], [1], [1]]);
+  const {
+    history,
+    nodes: [a, b, c],
+  } = cluster([[1, 1, 1], [1], [1]]);
   if (a === undefined || b === undefined || c === undefined) throw new Error('no nodes');
   history.holds(a, 3);
   history.commit(b, 1);
@@ -81,8 +95,14 @@ test('a snapshot covers what it stands for', () => {
 });
 
 test('a snapshot that is not durable yet takes nothing away of what it stands for, and adds nothing', () => {
-  for (const [held, clauses] of [[2, []], [1, ['quorum-without-committed[commit]']]] as const) {
-    const { history, nodes: [a, b] } = cluster([[1, 1], [1], [1]]);
+  for (const [held, clauses] of [
+    [2, []],
+    [1, ['quorum-without-committed[commit]']],
+  ] as const) {
+    const {
+      history,
+      nodes: [a, b],
+    } = cluster([[1, 1], [1], [1]]);
     if (a === undefined || b === undefined) throw new Error('no nodes');
     history.append(b, 1, 1);
     history.holds(b, held);
@@ -97,7 +117,10 @@ test('a snapshot that is not durable yet takes nothing away of what it stands fo
 });
 
 test('while a configuration is joint, either half suffices to keep the others from winning', () => {
-  for (const [held, clauses] of [[[1, 2], []], [[1], ['quorum-without-committed[configuration]']]] as const) {
+  for (const [held, clauses] of [
+    [[1, 2], []],
+    [[1], ['quorum-without-committed[configuration]']],
+  ] as const) {
     const { history, nodes, first } = cluster([[1], [1], [1], [1], [1]]);
     for (const node of nodes) {
       if (node === first || held.some((id) => id === node.id)) history.append(node, 1);

@@ -35,7 +35,7 @@ test('a second change before the first is committed is found', () => {
   expect(history.clauses).toEqual(['two-changes-at-once[append]']);
 });
 
-test('a change before an entry of the leader\'s own term is committed is found (erratum of 2015)', () => {
+test("a change before an entry of the leader's own term is committed is found (erratum of 2015)", () => {
   const history = new History([ConfigurationRules]);
   const leader = history.node(1, [1]);
   history.commit(leader, 1);

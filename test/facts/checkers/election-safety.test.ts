@@ -35,13 +35,15 @@ test('two leaders of one term are found although the first is long gone', () => 
   history.restart(a, 0);
   history.event = 17;
   history.lead(b, 4, [2, 3]);
-  expect(history.violations).toMatchObject([{
-    checker: 'election-safety',
-    class: 'outcome',
-    signature: 'election-safety/two-leaders-in-one-term[becomeLeader]',
-    message: 'Node 2 became leader of term 4, but node 1 had already become leader of that term.',
-    node: 2,
-    event: 17,
-    involves: [5],
-  }]);
+  expect(history.violations).toMatchObject([
+    {
+      checker: 'election-safety',
+      class: 'outcome',
+      signature: 'election-safety/two-leaders-in-one-term[becomeLeader]',
+      message: 'Node 2 became leader of term 4, but node 1 had already become leader of that term.',
+      node: 2,
+      event: 17,
+      involves: [5],
+    },
+  ]);
 });

@@ -47,7 +47,10 @@ test('an answer to what has not taken effect at all is found', () => {
 });
 
 test('what failed for certain never takes effect, neither later nor before', () => {
-  for (const [clause, isLater] of [['took-effect-after-failing[apply]', true], ['failed-after-taking-effect[reply]', false]] as const) {
+  for (const [clause, isLater] of [
+    ['took-effect-after-failing[apply]', true],
+    ['failed-after-taking-effect[reply]', false],
+  ] as const) {
     const history = new History([DefiniteAnswers]);
     const a = history.node(1);
     const asked = asks();

@@ -14,7 +14,10 @@ function upTo(index: number): FakeNode['snapshot'] {
 }
 
 test('a log that starts behind its snapshot is fine, one that starts behind more is found', () => {
-  for (const [index, clauses] of [[2, []], [1, ['compacted-beyond-snapshot[step]']]] as const) {
+  for (const [index, clauses] of [
+    [2, []],
+    [1, ['compacted-beyond-snapshot[step]']],
+  ] as const) {
     const history = new History([IndexOrder]);
     const a = history.node(1, [1, 1, 1]);
     a.log.base = 2;

@@ -13,7 +13,7 @@ test('a leader appends, and truncates once it is a follower', () => {
   expect(history.violations).toEqual([]);
 });
 
-test('what a crash takes from a leader is not the leader\'s doing', () => {
+test("what a crash takes from a leader is not the leader's doing", () => {
   const history = new History([LeaderAppendOnly]);
   const a = history.node(1, [1]);
   history.lead(a, 2, [1, 2]);

@@ -87,7 +87,7 @@ test('an index counts from the lowest term in which it was known as committed', 
   expect(history.clauses).toEqual(['committed-entry-missing[becomeLeader]']);
 });
 
-test('a leader\'s snapshot holds what was committed up to its index', () => {
+test("a leader's snapshot holds what was committed up to its index", () => {
   const history = new History([LeaderCompleteness]);
   const [a, b] = [history.node(1, [1, 1]), history.node(2)];
   history.commit(a, 2);

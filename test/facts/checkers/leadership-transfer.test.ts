@@ -32,7 +32,7 @@ test('a leader may give up its lead to one that holds what is committed', () => 
   expect(all.history.violations).toEqual([]);
 });
 
-test('a leader that gives up its lead to one that can\'t win is found', () => {
+test("a leader that gives up its lead to one that can't win is found", () => {
   const all = cluster(1);
   all.history.checks.facts.onTakeOverAsked(all.leader, 2);
   handOver(all);
@@ -51,18 +51,27 @@ test('what a leader appends after it has asked is not held against it: a joint c
 
 test.each<[string, (all: Cluster) => void]>([
   ['whom it has not asked', () => undefined],
-  ['whom it asked when it led an earlier term', ({ history, leader }) => {
-    history.checks.facts.onTakeOverAsked({ ...leader, currentTerm: 0 }, 2);
-  }],
-  ['for whom it has waited in vain', ({ history, leader }) => {
-    history.checks.facts.onTakeOverAsked(leader, 2);
-    history.checks.facts.onRefused(leader, 'transfer-timed-out', asks({ kind: 'transfer' }));
-  }],
-  ['whom it asked in another life', ({ history, leader }) => {
-    history.checks.facts.onTakeOverAsked(leader, 2);
-    history.restart(leader, 2);
-    history.lead(leader, 1, [1, 3]);
-  }],
+  [
+    'whom it asked when it led an earlier term',
+    ({ history, leader }) => {
+      history.checks.facts.onTakeOverAsked({ ...leader, currentTerm: 0 }, 2);
+    },
+  ],
+  [
+    'for whom it has waited in vain',
+    ({ history, leader }) => {
+      history.checks.facts.onTakeOverAsked(leader, 2);
+      history.checks.facts.onRefused(leader, 'transfer-timed-out', asks({ kind: 'transfer' }));
+    },
+  ],
+  [
+    'whom it asked in another life',
+    ({ history, leader }) => {
+      history.checks.facts.onTakeOverAsked(leader, 2);
+      history.restart(leader, 2);
+      history.lead(leader, 1, [1, 3]);
+    },
+  ],
 ])('nobody is blamed for one %s', (_whom, prepare) => {
   const all = cluster(1);
   prepare(all);

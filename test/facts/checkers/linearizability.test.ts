@@ -6,8 +6,12 @@ import type { Call } from '../../../src/history/judge/models.ts';
 import { asks, History } from '../../support/history.ts';
 
 const put = (value: string, key = 'x'): Partial<Asked> => ({ call: { type: 'write', key, value } });
-const get = (way: Asked['way'] = 'readIndex', atLeast = 0): Partial<Asked> =>
-  ({ kind: 'read', way, atLeast, call: { type: 'read', key: 'x' } satisfies Call });
+const get = (way: Asked['way'] = 'readIndex', atLeast = 0): Partial<Asked> => ({
+  kind: 'read',
+  way,
+  atLeast,
+  call: { type: 'read', key: 'x' } satisfies Call,
+});
 
 class Clients {
   private readonly history = new History([Linearizability]);
@@ -52,7 +56,9 @@ test('a stale read is found by what clients saw alone, and shown with the write 
   clients.did(1, put('new'));
   clients.did(2, get(), 'old');
   const { violations } = clients.end();
-  expect(violations).toMatchObject([{ checker: 'linearizability', class: 'client', signature: 'linearizability/no-legal-order[read,write]' }]);
+  expect(violations).toMatchObject([
+    { checker: 'linearizability', class: 'client', signature: 'linearizability/no-legal-order[read,write]' },
+  ]);
   expect(violations[0]?.evidence).toEqual([
     'client 1  0.001000 s to 0.002000 s  write x "new"',
     'client 2  0.002000 s to 0.003000 s  read x -> "old"',

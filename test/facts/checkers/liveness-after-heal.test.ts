@@ -39,17 +39,26 @@ test('what had recovered once is not judged again, and a run that was cut short 
 
 test.each<[string, (leader: FakeNode, other: FakeNode, history: History) => void]>([
   ['no-stable-leader[end]', (leader, _other, history) => history.role(leader, 'follower', 3)],
-  ['no-stable-leader[end]', (_leader, other, history) => {
-    history.nowUs = 900;
-    history.term(other, 3);
-  }],
+  [
+    'no-stable-leader[end]',
+    (_leader, other, history) => {
+      history.nowUs = 900;
+      history.term(other, 3);
+    },
+  ],
   ['nodes-differ[end]', (_leader, other) => Object.assign(other, { lastApplied: 1 })],
   ['nodes-differ[end]', (_leader, other) => Object.assign(other, { currentTerm: 1 })],
-  ['still-joint[end]', (leader) => Object.assign(leader, { configuration: configuration([1, 2, 3], { oldVoters: [1, 2] }) })],
+  [
+    'still-joint[end]',
+    (leader) => Object.assign(leader, { configuration: configuration([1, 2, 3], { oldVoters: [1, 2] }) }),
+  ],
   ['still-sending-a-snapshot[end]', (leader) => Object.assign(leader, { installing: 1 })],
   ['nodes-differ[end]', (_leader, other, history) => history.append(other, 1)],
   ['still-probing[end]', (leader) => Object.assign(leader, { probed: 1 })],
-  ['nodes-differ[end]', (leader, _other, history) => history.checks.facts.onAcknowledged(leader, 3, true, asks(), null)],
+  [
+    'nodes-differ[end]',
+    (leader, _other, history) => history.checks.facts.onAcknowledged(leader, 3, true, asks(), null),
+  ],
 ])('%s is what is missing', (clause, harm) => {
   const { history, nodes, leader } = recovered();
   const other = nodes[1];
@@ -73,8 +82,7 @@ test.each(['read', 'write'] as const)('a %s that never succeeds is what is missi
 
 test('members that are down, and nodes that are no members, do not matter', () => {
   for (const harm of [
-    (_history: History, [, other]: readonly FakeNode[]) =>
-      Object.assign(other ?? {}, { up: false, lastApplied: 0 }),
+    (_history: History, [, other]: readonly FakeNode[]) => Object.assign(other ?? {}, { up: false, lastApplied: 0 }),
     (history: History) => {
       const stranger = history.node(9);
       history.nowUs = 900;

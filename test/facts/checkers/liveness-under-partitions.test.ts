@@ -16,7 +16,7 @@ function parted(): { history: History; nodes: readonly FakeNode[] } {
 }
 
 function hear(history: History): void {
-  for (const id of [1, 2, 3]) history.receive(id % 3 + 1, id);
+  for (const id of [1, 2, 3]) history.receive((id % 3) + 1, id);
 }
 
 test('a connected majority that elects nobody for long is found', () => {
@@ -32,24 +32,39 @@ test('a connected majority that elects nobody for long is found', () => {
 
 test.each<[string, (history: History, nodes: readonly FakeNode[]) => void]>([
   ['somebody leads', (history, [node]) => node && history.lead(node, 1, [1, 2])],
-  ['no majority is connected', (history) => {
-    history.checks.facts.onLink(1, 2, false);
-    history.checks.facts.onLink(2, 3, false);
-    hear(history);
-  }],
-  ['there was other trouble', (history) => {
-    history.nowUs = 500;
-    history.checks.facts.onTrouble(0);
-    hear(history);
-  }],
+  [
+    'no majority is connected',
+    (history) => {
+      history.checks.facts.onLink(1, 2, false);
+      history.checks.facts.onLink(2, 3, false);
+      hear(history);
+    },
+  ],
+  [
+    'there was other trouble',
+    (history) => {
+      history.nowUs = 500;
+      history.checks.facts.onTrouble(0);
+      hear(history);
+    },
+  ],
   ['a node is paused, or slow, for longer', (history) => history.checks.facts.onTrouble(SPAN_US)],
-  ['a node crashed', (history, [node]) => node && history.checks.facts.onCrash(node, { unsynced: 0, kept: 0, torn: false })],
-  ['no link is cut', (history) => {
-    history.checks.facts.onLink(1, 3, true);
-    history.checks.facts.onLink(3, 1, true);
-    hear(history);
-  }],
-  ['a node goes by another configuration', (_history, [node]) => node && Object.assign(node, { configuration: { ...node.configuration, index: 4 } })],
+  [
+    'a node crashed',
+    (history, [node]) => node && history.checks.facts.onCrash(node, { unsynced: 0, kept: 0, torn: false }),
+  ],
+  [
+    'no link is cut',
+    (history) => {
+      history.checks.facts.onLink(1, 3, true);
+      history.checks.facts.onLink(3, 1, true);
+      hear(history);
+    },
+  ],
+  [
+    'a node goes by another configuration',
+    (_history, [node]) => node && Object.assign(node, { configuration: { ...node.configuration, index: 4 } }),
+  ],
 ])('nothing is said while %s', (_why, harm) => {
   const { history, nodes } = parted();
   harm(history, nodes);
@@ -59,7 +74,10 @@ test.each<[string, (history: History, nodes: readonly FakeNode[]) => void]>([
 });
 
 test('a leader that is not connected to a majority, and stays, is found', () => {
-  const { history, nodes: [, , node] } = parted();
+  const {
+    history,
+    nodes: [, , node],
+  } = parted();
   if (node === undefined) throw new Error('no node');
   history.lead(node, 1, [1, 2]);
   // Node 3 is heard by 2, but does not hear it: 1 and 2 are the majority, and wait for a leader of no use.
@@ -75,7 +93,10 @@ test('a leader that is not connected to a majority, and stays, is found', () => 
 });
 
 test('a leader that is connected to another majority will do', () => {
-  const { history, nodes: [, , node] } = parted();
+  const {
+    history,
+    nodes: [, , node],
+  } = parted();
   if (node === undefined) throw new Error('no node');
   history.lead(node, 1, [1, 2]);
   history.nowUs = SPAN_US;
@@ -84,7 +105,10 @@ test('a leader that is connected to another majority will do', () => {
 });
 
 test('a leader that steps down after a long time has led until then', () => {
-  const { history, nodes: [node] } = parted();
+  const {
+    history,
+    nodes: [node],
+  } = parted();
   if (node === undefined) throw new Error('no node');
   history.lead(node, 1, [1, 2]);
   for (const spans of [1, 2, 3]) {
@@ -101,7 +125,10 @@ test('a leader that steps down after a long time has led until then', () => {
 });
 
 test('a leader of no use does no harm beside one that has a majority', () => {
-  const { history, nodes: [one, , three] } = parted();
+  const {
+    history,
+    nodes: [one, , three],
+  } = parted();
   if (one === undefined || three === undefined) throw new Error('no node');
   history.lead(three, 1, [1, 2]);
   history.checks.facts.onLink(2, 3, false);
@@ -112,7 +139,10 @@ test('a leader of no use does no harm beside one that has a majority', () => {
 });
 
 test('what a leader whose messages come late loses does not count', () => {
-  const { history, nodes: [node] } = parted();
+  const {
+    history,
+    nodes: [node],
+  } = parted();
   if (node === undefined) throw new Error('no node');
   for (let term = 1; term <= 30; term++) {
     history.lead(node, term, [1, 2]);
@@ -132,7 +162,10 @@ test('where no message comes to anybody, a script may hold them all', () => {
 });
 
 test('a lead that is lost again and again is found', () => {
-  const { history, nodes: [node] } = parted();
+  const {
+    history,
+    nodes: [node],
+  } = parted();
   if (node === undefined) throw new Error('no node');
   for (let term = 1; term <= 16; term++) {
     expect(history.violations).toEqual([]);
@@ -167,13 +200,16 @@ test('a leader that lost contact for a short time must return soon', () => {
 
 test.each<[string, (history: History, nodes: readonly FakeNode[]) => void]>([
   ['the last leader reaches no majority', (history) => history.checks.facts.onLink(1, 2, false)],
-  ['votes are split', (history, nodes) => {
-    history.nowUs = 200;
-    for (const node of nodes.slice(0, 2)) {
-      node.currentTerm = 2;
-      history.role(node, 'candidate');
-    }
-  }],
+  [
+    'votes are split',
+    (history, nodes) => {
+      history.nowUs = 200;
+      for (const node of nodes.slice(0, 2)) {
+        node.currentTerm = 2;
+        history.role(node, 'candidate');
+      }
+    },
+  ],
 ])('there is more time for a new leader if %s', (_why, harm) => {
   const { history, nodes } = leaderLost(300);
   harm(history, nodes);

@@ -50,7 +50,10 @@ test('an acknowledged operation that no majority can hold at the end is found', 
 });
 
 test('half of the voters may hold it only if the previous voters may have committed it', () => {
-  for (const [committedByNewVoters, clauses] of [[true, ['lost-at-the-end[end]']], [false, []]] as const) {
+  for (const [committedByNewVoters, clauses] of [
+    [true, ['lost-at-the-end[end]']],
+    [false, []],
+  ] as const) {
     const history = new History([(context) => new NoAcknowledgedWriteLost(context, committedByNewVoters)]);
     const [a, b] = [history.node(1, [1]), history.node(2)];
     history.commit(a, 1);

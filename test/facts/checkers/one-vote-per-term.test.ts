@@ -97,7 +97,11 @@ test('a vote of an older term is no vote in this one', () => {
 });
 
 test('while the configuration is joint, a leader needs a majority of both halves', () => {
-  for (const [votes, clauses] of [[[1, 2, 4, 5], []], [[1, 2, 4], ['no-quorum[becomeLeader]']], [[4, 5, 6, 1], ['no-quorum[becomeLeader]']]] as const) {
+  for (const [votes, clauses] of [
+    [[1, 2, 4, 5], []],
+    [[1, 2, 4], ['no-quorum[becomeLeader]']],
+    [[4, 5, 6, 1], ['no-quorum[becomeLeader]']],
+  ] as const) {
     const history = new History([OneVotePerTerm]);
     const a = history.node(1);
     a.configuration = configuration([4, 5, 6], { oldVoters: [1, 2, 3] });

@@ -46,8 +46,7 @@ test('a vote that is not in the journal is found without any crash', () => {
   const history = new History([PersistBeforeSend]);
   history.checks.facts.onGrantMade(history.node(2), 3, 1, journal({ votes: { 3: null } }));
   expect(history.clauses).toEqual(['vote-not-written[grant]']);
-  expect(history.violations[0]?.message)
-    .toBe('Node 2 voted for node 1 in term 3, but its journal contains no vote.');
+  expect(history.violations[0]?.message).toBe('Node 2 voted for node 1 in term 3, but its journal contains no vote.');
 });
 
 test('a term that is not in the journal is found', () => {
@@ -65,7 +64,10 @@ test('a vote that leaves before it is durable is found', () => {
 
 test('a leader that counts an own vote which is not durable is found; one that does not count it is fine', () => {
   const disk = journal({ votes: { 3: 1 }, durableLength: 0 });
-  for (const [votes, clauses] of [[[2, 3], []], [[1, 2], ['vote-not-durable[becomeLeader]']]] as const) {
+  for (const [votes, clauses] of [
+    [[2, 3], []],
+    [[1, 2], ['vote-not-durable[becomeLeader]']],
+  ] as const) {
     const history = new History([PersistBeforeSend]);
     const leader = history.node(1);
     history.role(leader, 'leader', 3);
@@ -123,7 +125,10 @@ test('an acknowledgement that leaves before its entry is durable is found', () =
 });
 
 test('an acknowledgement in a term that is not in the journal is found; an empty one promises nothing', () => {
-  for (const [matchIndex, clauses] of [[0, []], [1, ['term-not-written[acknowledge]']]] as const) {
+  for (const [matchIndex, clauses] of [
+    [0, []],
+    [1, ['term-not-written[acknowledge]']],
+  ] as const) {
     const history = new History([PersistBeforeSend]);
     history.checks.facts.onAckMade(history.node(2, [1]), 2, matchIndex, journal({ log: [1], term: 1 }));
     expect(history.clauses).toEqual(clauses);

@@ -44,7 +44,7 @@ test('a match on another log is found', () => {
   expect(history.clauses).toEqual(['match-never-held[progress]']);
 });
 
-test('a match beyond the leader\'s own log is found', () => {
+test("a match beyond the leader's own log is found", () => {
   const history = new History([ReplicationProgress]);
   const a = history.node(1, [1]);
   history.node(2, [1, 1]);

@@ -53,42 +53,63 @@ function often(history: History, happens: () => void): void {
 }
 
 test.each<[string, (all: Cluster) => void]>([
-  ['others come first: it waits behind entries that are still being committed', ({ history, leader }) => {
-    for (let i = 0; i < 12; i++) history.append(leader, 1);
-    history.checks.facts.onAsked(leader, asks(), false, 1);
-    often(history, () => history.commit(leader, leader.commitIndex + 1));
-  }],
-  ['links are closed', ({ history, leader }) => {
-    history.checks.facts.onLink(1, 2, false);
-    history.checks.facts.onAsked(leader, asks(), false, 1);
-    history.nowUs = 4000;
-  }],
-  ['faults occur again and again', ({ history, leader }) => {
-    history.checks.facts.onAsked(leader, asks(), false, 1);
-    often(history, () => history.checks.facts.onTrouble(0));
-  }],
-  ['a fault lasts', ({ history, leader }) => {
-    history.checks.facts.onAsked(leader, asks(), false, 1);
-    history.checks.facts.onTrouble(3500);
-    history.nowUs = 4000;
-  }],
-  ['the leader is deposed', ({ history, leader }) => {
-    history.checks.facts.onAsked(leader, asks(), false, 1);
-    history.role(leader, 'follower', 2);
-    history.nowUs = 4000;
-  }],
-  ['a majority is down', ({ history, nodes, leader }) => {
-    history.checks.facts.onAsked(leader, asks(), false, 1);
-    for (const node of nodes.slice(1)) {
-      node.up = false;
-      history.checks.facts.onCrash(node, { unsynced: 0, kept: 0, torn: false });
-    }
-    history.nowUs = 4000;
-  }],
-  ['it reached a follower, which can only say that it can\'t help', ({ history, nodes }) => {
-    history.checks.facts.onAsked(at(nodes, 1), asks(), false, 1);
-    history.nowUs = 4000;
-  }],
+  [
+    'others come first: it waits behind entries that are still being committed',
+    ({ history, leader }) => {
+      for (let i = 0; i < 12; i++) history.append(leader, 1);
+      history.checks.facts.onAsked(leader, asks(), false, 1);
+      often(history, () => history.commit(leader, leader.commitIndex + 1));
+    },
+  ],
+  [
+    'links are closed',
+    ({ history, leader }) => {
+      history.checks.facts.onLink(1, 2, false);
+      history.checks.facts.onAsked(leader, asks(), false, 1);
+      history.nowUs = 4000;
+    },
+  ],
+  [
+    'faults occur again and again',
+    ({ history, leader }) => {
+      history.checks.facts.onAsked(leader, asks(), false, 1);
+      often(history, () => history.checks.facts.onTrouble(0));
+    },
+  ],
+  [
+    'a fault lasts',
+    ({ history, leader }) => {
+      history.checks.facts.onAsked(leader, asks(), false, 1);
+      history.checks.facts.onTrouble(3500);
+      history.nowUs = 4000;
+    },
+  ],
+  [
+    'the leader is deposed',
+    ({ history, leader }) => {
+      history.checks.facts.onAsked(leader, asks(), false, 1);
+      history.role(leader, 'follower', 2);
+      history.nowUs = 4000;
+    },
+  ],
+  [
+    'a majority is down',
+    ({ history, nodes, leader }) => {
+      history.checks.facts.onAsked(leader, asks(), false, 1);
+      for (const node of nodes.slice(1)) {
+        node.up = false;
+        history.checks.facts.onCrash(node, { unsynced: 0, kept: 0, torn: false });
+      }
+      history.nowUs = 4000;
+    },
+  ],
+  [
+    "it reached a follower, which can only say that it can't help",
+    ({ history, nodes }) => {
+      history.checks.facts.onAsked(at(nodes, 1), asks(), false, 1);
+      history.nowUs = 4000;
+    },
+  ],
 ])('nobody is blamed for a request without an answer if %s', (_why, play) => {
   const all = cluster();
   play(all);

@@ -81,7 +81,10 @@ test('a follower that names somebody who has not become leader of its term is fo
 });
 
 test('with CheckQuorum a leader may step down once it has not heard from a majority for long enough, and no sooner', () => {
-  for (const [withoutQuorumUs, clauses] of [[300, []], [299, ['stepped-down-with-a-quorum[follower]']]] as const) {
+  for (const [withoutQuorumUs, clauses] of [
+    [300, []],
+    [299, ['stepped-down-with-a-quorum[follower]']],
+  ] as const) {
     const history = new History([withCheckQuorum]);
     const a = history.node(1);
     history.lead(a, 1, [1, 2]);
@@ -99,7 +102,10 @@ test('CheckQuorum makes a follower of a leader, not a candidate', () => {
 });
 
 test('a leader steps down once its own removal is committed, and no sooner', () => {
-  for (const [commitIndex, clauses] of [[1, []], [0, ['stepped-down-without-a-higher-term[follower]']]] as const) {
+  for (const [commitIndex, clauses] of [
+    [1, []],
+    [0, ['stepped-down-without-a-higher-term[follower]']],
+  ] as const) {
     const history = new History([roleChanges]);
     const a = history.node(1);
     history.lead(a, 1, [1, 2]);

@@ -41,21 +41,33 @@ test('the silence is also found after it has ended', () => {
 
 test.each<[string, (history: History, nodes: readonly FakeNode[]) => void]>([
   ['hears from its leader', (history) => hears(history, [2])],
-  ['keeps standing for election', (history, nodes) => {
-    for (let term = 2; history.nowUs < 4000; history.nowUs += 400) history.role(at(nodes, 1), 'candidate', term++);
-  }],
-  ['asks for pre-votes', (history, nodes) => {
-    history.checks.facts.onPreVotes(at(nodes, 1), [2]);
-    history.nowUs = 4000;
-  }],
-  ['is down', (history, nodes) => {
-    at(nodes, 1).up = false;
-    history.nowUs = 4000;
-  }],
-  ['is paused', (history) => {
-    history.checks.facts.onPaused(2, 3900);
-    history.nowUs = 4000;
-  }],
+  [
+    'keeps standing for election',
+    (history, nodes) => {
+      for (let term = 2; history.nowUs < 4000; history.nowUs += 400) history.role(at(nodes, 1), 'candidate', term++);
+    },
+  ],
+  [
+    'asks for pre-votes',
+    (history, nodes) => {
+      history.checks.facts.onPreVotes(at(nodes, 1), [2]);
+      history.nowUs = 4000;
+    },
+  ],
+  [
+    'is down',
+    (history, nodes) => {
+      at(nodes, 1).up = false;
+      history.nowUs = 4000;
+    },
+  ],
+  [
+    'is paused',
+    (history) => {
+      history.checks.facts.onPaused(2, 3900);
+      history.nowUs = 4000;
+    },
+  ],
 ])('one voter alone may be silent, if another one %s', (_what, play) => {
   const { history, nodes } = cluster();
   play(history, nodes);

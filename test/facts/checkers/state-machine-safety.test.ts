@@ -67,7 +67,10 @@ test('a snapshot of what was applied, installed and started from again, is fine'
 });
 
 test('a snapshot that is told before its index is applied, in one step, is judged when it is', () => {
-  for (const [stateHash, clauses] of [[77, []], [78, ['snapshot-state-differs[takeSnapshot]']]] as const) {
+  for (const [stateHash, clauses] of [
+    [77, []],
+    [78, ['snapshot-state-differs[takeSnapshot]']],
+  ] as const) {
     const history = new History([StateMachineSafety]);
     const a = history.node(1, [1]);
     history.commit(a, 1);
@@ -100,8 +103,12 @@ test('the configuration of a snapshot is the newest that was committed up to its
   const after = history.configure(a, configuration([1, 2, 3, 4]));
   history.commit(a, 3);
   const told = (index: number, named: FakeNode['configuration']): void =>
-    history.checks.facts.onSnapshotTaken(a,
-      { index, term: 1, stateHash: a.log.prefixHashAt(index), configuration: named });
+    history.checks.facts.onSnapshotTaken(a, {
+      index,
+      term: 1,
+      stateHash: a.log.prefixHashAt(index),
+      configuration: named,
+    });
   told(2, before);
   history.apply(a);
   told(3, after);

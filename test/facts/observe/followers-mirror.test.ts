@@ -6,7 +6,9 @@ import { History } from '../../support/history.ts';
 test('a leader may sort its list of followers in place', () => {
   const told: (readonly number[])[] = [];
   const facts = new Facts();
-  facts.onProgress = (_node, ...values) => { told.push(values); };
+  facts.onProgress = (_node, ...values) => {
+    told.push(values);
+  };
   const mirror = new FollowersMirror(new History([]).node(1), facts);
   const second = { id: 2, matchIndex: 0, nextIndex: 1, mode: 'replicate' as const };
   const third = { ...second, id: 3 };

@@ -14,11 +14,9 @@ function mirror(): {
   const told: string[] = [];
   const checks = new Checks({
     moment: { nowUs: 0, event: 0, cause: 0 },
-    checkers: [() => ({
-      name: 'listener',
-      class: 'rule',
-      onDurableEntry: (_id, index, term) => told.push(`${index}:${term}`),
-    })],
+    checkers: [
+      () => ({ name: 'listener', class: 'rule', onDurableEntry: (_id, index, term) => told.push(`${index}:${term}`) }),
+    ],
     goals: [],
   });
   const journal = new JournalMirror(1, { record: (record) => record as JournalRecord }, checks.facts, () => undefined);
@@ -113,8 +111,14 @@ test('a record at an index that is taken replaces what follows it; one beyond a 
 
 function snapshot(index: number, term: number): Snapshot {
   return {
-    index, term, timeUs: 0, stateHash: 0, pieceCount: 0, pieces: [],
-    configuration: { voters: [1], oldVoters: null, learners: [] }, configurationIndex: 0,
+    index,
+    term,
+    timeUs: 0,
+    stateHash: 0,
+    pieceCount: 0,
+    pieces: [],
+    configuration: { voters: [1], oldVoters: null, learners: [] },
+    configurationIndex: 0,
   };
 }
 
@@ -124,7 +128,10 @@ function checkpoint(at: Snapshot, ...entryTerms: readonly number[]): JournalReco
 }
 
 test('a log goes on behind a snapshot that it holds, and starts anew behind one that it does not', () => {
-  for (const [term, kept, position] of [[1, [1, 2], 2], [9, [], 5]] as const) {
+  for (const [term, kept, position] of [
+    [1, [1, 2], 2],
+    [9, [], 5],
+  ] as const) {
     const { journal, told, write } = mirror();
     write(append(1, 1), append(2, 1), append(3, 1), append(4, 2), { type: 'snapshot', snapshot: snapshot(2, term) });
     journal.durable(5);

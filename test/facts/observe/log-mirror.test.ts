@@ -17,14 +17,18 @@ function logOf(...terms: readonly number[]): Log {
 /** Notes which prefixes are appended. */
 function listener(heard: string[]): Facts {
   return Object.assign(new Facts(), {
-    onAppend: (_node: NodeView, index: number, term: number, prefixHash: number) => { heard.push(`${index}/${term}/${prefixHash}`); },
+    onAppend: (_node: NodeView, index: number, term: number, prefixHash: number) => {
+      heard.push(`${index}/${term}/${prefixHash}`);
+    },
   });
 }
 
 test('a log whose lowest change is above an entry that the step appended is refused', () => {
   const mirror = new LogMirror({ id: 1 } as NodeView, cluster, new Facts(), () => undefined);
   mirror.recover(logOf(1), cluster);
-  expect(() => mirror.step(Object.assign(logOf(1, 1, 1), { lowestChange: 3 }), null)).toThrow('`lowestChange` of a log must not skip');
+  expect(() => mirror.step(Object.assign(logOf(1, 1, 1), { lowestChange: 3 }), null)).toThrow(
+    '`lowestChange` of a log must not skip',
+  );
   expect(mirror.step(Object.assign(logOf(1, 1, 1), { lowestChange: 2 }), null)).toBe(true);
 });
 

@@ -17,7 +17,10 @@ describe('EDN', () => {
     ['nil true false', [null, true, false]],
     ['0 -3 +4 12N -0 9007199254740991', [0, -3, 4, 12, 0, 9007199254740991]],
     ['1.5 -2.5e3 1.25M', [1.5, -2500, 1.25]],
-    ['9007199254740993 -12345678901234567890N 1/2 0x1f 017', ['9007199254740993', '-12345678901234567890', '1/2', '0x1f', '017']],
+    [
+      '9007199254740993 -12345678901234567890N 1/2 0x1f 017',
+      ['9007199254740993', '-12345678901234567890', '1/2', '0x1f', '017'],
+    ],
     ['"a\\"b\\\\" "\\t\\n\\u00e9" "" "[; no comment"', ['a"b\\', '\t\né', '', '[; no comment']],
     [':a :b/c d e.f/g', [':a', ':b/c', 'd', 'e.f/g']],
     [':a :b :a :b :ab :a', [':a', ':b', ':a', ':b', ':ab', ':a']],
@@ -34,7 +37,15 @@ describe('EDN', () => {
   });
 
   const json = fc.letrec((tie) => ({
-    value: fc.oneof({ depthSize: 'small' }, fc.string({ unit: 'grapheme' }), fc.string({ unit: fc.constantFrom('\\', '"', ';', '#', '[', ' ', 'x', '\n') }), fc.maxSafeInteger(), fc.boolean(), fc.constant(null), tie('vector')),
+    value: fc.oneof(
+      { depthSize: 'small' },
+      fc.string({ unit: 'grapheme' }),
+      fc.string({ unit: fc.constantFrom('\\', '"', ';', '#', '[', ' ', 'x', '\n') }),
+      fc.maxSafeInteger(),
+      fc.boolean(),
+      fc.constant(null),
+      tie('vector'),
+    ),
     vector: fc.array(tie('value'), { maxLength: 4 }),
   })).value;
 
@@ -45,10 +56,13 @@ describe('EDN', () => {
     expect(forms.map(dataText)).toEqual([text]);
   });
 
-  property.prop([fc.oneof(fc.string(), fc.string({ unit: fc.constantFrom(...'[](){}#"\\;: a1_,\n'.split('')) }))])('no text throws or goes on for ever, and what is wrong is somewhere in it', (text) => {
-    const { problem } = formsOf(text).reader;
-    expect(problem === null || (problem.at >= 0 && problem.at <= text.length)).toBe(true);
-  });
+  property.prop([fc.oneof(fc.string(), fc.string({ unit: fc.constantFrom(...'[](){}#"\\;: a1_,\n'.split('')) }))])(
+    'no text throws or goes on for ever, and what is wrong is somewhere in it',
+    (text) => {
+      const { problem } = formsOf(text).reader;
+      expect(problem === null || (problem.at >= 0 && problem.at <= text.length)).toBe(true);
+    },
+  );
 });
 
 function ednOf(value: unknown): string {

@@ -10,8 +10,10 @@ export function operationsOf(text: string, format: FormatName, model: ModelName)
   const parsed = parseHistory(text, format, model);
   if (!parsed.ok) throw new Error(historyProblemText(parsed.problem));
   const words = valueModel(model, null);
-  return parsed.history.operations.map(({ process, input, output, isOpen, call, answer }) =>
-    `${process}: ${words.describe(input, output, isOpen)} (${call.line}-${answer?.line ?? ''})`);
+  return parsed.history.operations.map(
+    ({ process, input, output, isOpen, call, answer }) =>
+      `${process}: ${words.describe(input, output, isOpen)} (${call.line}-${answer?.line ?? ''})`,
+  );
 }
 
 export function eventsOf(text: string, format: FormatName, model: ModelName): readonly number[] {

@@ -3,7 +3,10 @@
 import { describe, expect, test } from 'vitest';
 import { guessFormat, parseHistory } from '../../../src/history/formats/formats.ts';
 import {
-  hasRecordedHistories, recordedFiles, textOfRecorded, withRecordedHistories,
+  hasRecordedHistories,
+  recordedFiles,
+  textOfRecorded,
+  withRecordedHistories,
 } from '../../support/recorded-histories.ts';
 
 describe.skipIf(!hasRecordedHistories)(withRecordedHistories('a recorded history'), () => {

@@ -18,7 +18,11 @@ const REGISTER = valueModel('cas-register', '0');
 /** The decision on a history of one key; a violation with the operations' numbers in it. */
 function decide(history: ValueHistory, level: Level, model: ValueModel = REGISTER): Decision | null {
   const { kept, precedence } = constraintsOf(level, history, model);
-  const decision = decideByClusters(kept.map((number) => at(history.operations, number)), precedence, model);
+  const decision = decideByClusters(
+    kept.map((number) => at(history.operations, number)),
+    precedence,
+    model,
+  );
   if (decision === null || decision.type === 'explained') return decision;
   return { ...decision, operations: decision.operations.map((place) => at(kept, place)) };
 }
@@ -96,23 +100,26 @@ test('a thousand operations are decided at once, where a search would try each o
 });
 
 describe('by the thousand', () => {
-  const shapes: Shape[] = (['register', 'cas-register', 'kv'] as const).flatMap((model) => [3, null].map((values) => ({
-    model, operations: 8, processes: 3, keys: 1, values, faults: 6,
-  })));
+  const shapes: Shape[] = (['register', 'cas-register', 'kv'] as const).flatMap((model) =>
+    [3, null].map((values) => ({ model, operations: 8, processes: 3, keys: 1, values, faults: 6 })),
+  );
   const labelled = shapes.map((shape) => [shape.model, shape.values === null ? 'new' : 'few', shape] as const);
 
   test.each(labelled)('decisions are those of brute force: %s, %s values', (_, __, shape) => {
     const model = valueModel(shape.model, INITIAL);
     const counts = { explained: 0, violation: 0, undecided: 0 };
-    fc.assert(fc.property(randomHistory(shape), (history) => {
-      for (const level of LEVELS) {
-        const decision = decide(history, level, model);
-        counts[decision?.type ?? 'undecided'] += 1;
-        if (decision === null) continue;
-        expect(decision.type === 'explained', level).toBe(bruteForce(history, model, level));
-        if (decision.type === 'violation') expectViolation(history, model, level, decision.operations);
-      }
-    }), { numRuns: shape.values === null ? 250 : 100 });
+    fc.assert(
+      fc.property(randomHistory(shape), (history) => {
+        for (const level of LEVELS) {
+          const decision = decide(history, level, model);
+          counts[decision?.type ?? 'undecided'] += 1;
+          if (decision === null) continue;
+          expect(decision.type === 'explained', level).toBe(bruteForce(history, model, level));
+          if (decision.type === 'violation') expectViolation(history, model, level, decision.operations);
+        }
+      }),
+      { numRuns: shape.values === null ? 250 : 100 },
+    );
     expect(counts.violation).toBeGreaterThan(10);
     if (shape.values === null && shape.model === 'register') expect(counts.undecided).toBe(0);
     if (shape.values === null && shape.model === 'cas-register') {
@@ -121,10 +128,16 @@ describe('by the thousand', () => {
   });
 
   function expectViolation(
-    history: ValueHistory, model: ValueModel, level: Level, operations: readonly number[],
+    history: ValueHistory,
+    model: ValueModel,
+    level: Level,
+    operations: readonly number[],
   ): void {
     const others = [...history.operations.keys()].filter((number) => !operations.includes(number));
-    expect(operations.every((number) => !at(history.operations, number).isOpen), level).toBe(true);
+    expect(
+      operations.every((number) => !at(history.operations, number).isOpen),
+      level,
+    ).toBe(true);
     expect(isExplained(opened(others, history), model, level, history), `${level} ${operations.join()}`).toBe(false);
   }
 });

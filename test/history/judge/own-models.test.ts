@@ -2,7 +2,17 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type History, IMPOSSIBLE, judge, type Level, type Model, MODEL_NAMES, type Operation, type ValueModel, valueModel } from 'whitewater';
+import {
+  type History,
+  IMPOSSIBLE,
+  judge,
+  type Level,
+  type Model,
+  MODEL_NAMES,
+  type Operation,
+  type ValueModel,
+  valueModel,
+} from 'whitewater';
 import { bruteForce } from '../../support/brute-force-history.ts';
 import { INITIAL, randomHistory } from '../../support/random-history.ts';
 
@@ -41,8 +51,11 @@ describe('a queue', () => {
 });
 
 /** A bank that moves money between two accounts: the state is an object whose members have no order. */
-const bank: Model<Readonly<Record<string, number>>, { readonly from: string; readonly to: string; readonly amount: number } | null,
-  Readonly<Record<string, number>>> = {
+const bank: Model<
+  Readonly<Record<string, number>>,
+  { readonly from: string; readonly to: string; readonly amount: number } | null,
+  Readonly<Record<string, number>>
+> = {
   name: 'bank',
   initial: { a: 10, b: 0 },
   step(state, transfer, balances, isOpen) {
@@ -54,7 +67,8 @@ const bank: Model<Readonly<Record<string, number>>, { readonly from: string; rea
     return { [to]: (state[to] ?? 0) + amount, [from]: (state[from] ?? 0) - amount };
   },
   guard: (transfer, balances) => (transfer === null && balances !== null ? { needs: balances } : null),
-  describe: (transfer) => (transfer === null ? 'balances' : `${transfer.amount} from ${transfer.from} to ${transfer.to}`),
+  describe: (transfer) =>
+    transfer === null ? 'balances' : `${transfer.amount} from ${transfer.from} to ${transfer.to}`,
 };
 
 test('states are told apart by what they hold, in whatever order', () => {
@@ -66,7 +80,10 @@ test('states are told apart by what they hold, in whatever order', () => {
 
 test('a state that can not be told from others is refused, not misjudged', () => {
   const set: Model<ReadonlySet<number>, number, null> = {
-    name: 'set', initial: new Set(), step: (state, value) => new Set([...state, value]), describe: String,
+    name: 'set',
+    initial: new Set(),
+    step: (state, value) => new Set([...state, value]),
+    describe: String,
   };
   expect(() => verdict(set, [done(1, null)])).toThrow(/identifyState/);
   const identified = { ...set, identifyState: (state: ReadonlySet<number>) => [...state].sort((a, b) => a - b).join() };
@@ -77,15 +94,19 @@ describe.each(['linearizable', 'sequential'] as const)('%s', (level: Level) => {
   test.each(MODEL_NAMES)('a %s without guards is judged the same', (name) => {
     const model = valueModel(name, INITIAL);
     const plain: ValueModel = {
-      name, initial: model.initial,
+      name,
+      initial: model.initial,
       step: (state, call, answer, isOpen) => model.step(state, call, answer, isOpen),
       describe: (call, answer, isOpen) => model.describe(call, answer, isOpen),
       ...(name === 'kv' ? { keyOf: (call) => call.key } : {}),
     };
     const shape = { model: name, operations: 7, processes: 4, keys: name === 'kv' ? 2 : 1, values: 3, faults: 2 };
-    fc.assert(fc.property(randomHistory(shape), (history) => {
-      expect(judge(history, plain, level).verdict).toBe(bruteForce(history, model, level) ? 'ok' : 'violation');
-    }), { numRuns: 300 });
+    fc.assert(
+      fc.property(randomHistory(shape), (history) => {
+        expect(judge(history, plain, level).verdict).toBe(bruteForce(history, model, level) ? 'ok' : 'violation');
+      }),
+      { numRuns: 300 },
+    );
   });
 });
 
@@ -101,7 +122,8 @@ function open<Input, Output>(input: Input): Operation<Input, Output> {
 
 /** One after the other. */
 function verdict<State, Input, Output>(
-  model: Model<State, Input, Output>, operations: readonly Operation<Input, Output>[],
+  model: Model<State, Input, Output>,
+  operations: readonly Operation<Input, Output>[],
 ): string {
   const events = operations.flatMap(({ isOpen }, number) => (isOpen ? [number] : [number, ~number]));
   const history: History<Input, Output> = { operations, events };

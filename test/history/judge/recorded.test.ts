@@ -5,7 +5,10 @@ import { parseHistory } from '../../../src/history/formats/formats.ts';
 import { judge } from '../../../src/history/judge/judge.ts';
 import { valueModel } from '../../../src/history/judge/models.ts';
 import {
-  hasRecordedHistories, recordedFiles, textOfRecorded, withRecordedHistories,
+  hasRecordedHistories,
+  recordedFiles,
+  textOfRecorded,
+  withRecordedHistories,
 } from '../../support/recorded-histories.ts';
 
 /** The search for a sequential order takes half a minute in this one, and seconds in all others together. */

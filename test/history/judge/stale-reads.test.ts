@@ -12,8 +12,16 @@ import { INITIAL, randomHistory } from '../../support/random-history.ts';
 const MODEL = valueModel('kv', INITIAL);
 
 describe('a stale read', () => {
-  const write = (process: number, value: number, key = 'x'): Step => ({ process, input: { type: 'write', key, value }, output: null });
-  const read = (process: number, output: number, key = 'x'): Step => ({ process, input: { type: 'read', key }, output });
+  const write = (process: number, value: number, key = 'x'): Step => ({
+    process,
+    input: { type: 'write', key, value },
+    output: null,
+  });
+  const read = (process: number, output: number, key = 'x'): Step => ({
+    process,
+    input: { type: 'read', key },
+    output,
+  });
   const verdict = (steps: readonly Step[], promises: readonly Freshness[]): string =>
     judgeClients(oneByOne(steps), promises, MODEL).verdict;
 
@@ -66,12 +74,17 @@ test('the verdict is that of the definition, on one to three keys', () => {
   const shape = { model: 'kv', operations: 8, processes: 3, values: 3, faults: 3 } as const;
   for (const keys of [1, 2, 3]) {
     const promises = fc.array(fc.constantFrom<Freshness>('fresh', 'known', 'any'), { minLength: 8, maxLength: 8 });
-    fc.assert(fc.property(randomHistory({ ...shape, keys }), promises, (history, drawn) => {
-      const freshness = history.operations.map(({ input }, i) => (input.type === 'read' ? drawn[i] ?? 'fresh' : 'fresh'));
-      const { verdict } = judgeClients(history, freshness, MODEL);
-      verdicts[verdict]++;
-      expect(verdict).toBe(isKept(history, freshness) ? 'ok' : 'violation');
-    }), { numRuns: 1500 });
+    fc.assert(
+      fc.property(randomHistory({ ...shape, keys }), promises, (history, drawn) => {
+        const freshness = history.operations.map(({ input }, i) =>
+          input.type === 'read' ? (drawn[i] ?? 'fresh') : 'fresh',
+        );
+        const { verdict } = judgeClients(history, freshness, MODEL);
+        verdicts[verdict]++;
+        expect(verdict).toBe(isKept(history, freshness) ? 'ok' : 'violation');
+      }),
+      { numRuns: 1500 },
+    );
   }
   expect(verdicts.unknown).toBe(0);
   expect(Math.min(verdicts.ok, verdicts.violation)).toBeGreaterThan(300);
@@ -80,21 +93,28 @@ test('the verdict is that of the definition, on one to three keys', () => {
 /** Straight from the definition: key by key, with all that follows from what stands before what. */
 function isKept({ operations, events }: ValueHistory, freshness: readonly Freshness[]): boolean {
   const answered = (number: number): number => (events.includes(~number) ? events.indexOf(~number) : Infinity);
-  const isBefore = operations.map((one, earlier) => operations.map((other, later) => {
-    if (answered(earlier) > events.indexOf(later)) return false;
-    const promise = at(freshness, later);
-    return promise === 'fresh' || (promise === 'known' && one.process === other.process);
-  }));
+  const isBefore = operations.map((one, earlier) =>
+    operations.map((other, later) => {
+      if (answered(earlier) > events.indexOf(later)) return false;
+      const promise = at(freshness, later);
+      return promise === 'fresh' || (promise === 'known' && one.process === other.process);
+    }),
+  );
   for (const [middle] of operations.entries()) {
     for (const row of isBefore) {
-      if (at(row, middle)) at(isBefore, middle).forEach((follows, later) => { if (follows) row[later] = true; });
+      if (at(row, middle))
+        at(isBefore, middle).forEach((follows, later) => {
+          if (follows) row[later] = true;
+        });
     }
   }
   const keys = [...new Set(operations.map(({ input }) => input.key))];
   return keys.every((key) => {
     const numbers = [...operations.keys()].filter((number) => at(operations, number).input.key === key);
     const onKey: readonly ValueOperation[] = numbers.map((number) => at(operations, number));
-    const before = numbers.map((later) => numbers.flatMap((earlier, place) => (at(at(isBefore, earlier), later) ? [place] : [])));
+    const before = numbers.map((later) =>
+      numbers.flatMap((earlier, place) => (at(at(isBefore, earlier), later) ? [place] : [])),
+    );
     return isOrderable(MODEL, onKey, before);
   });
 }

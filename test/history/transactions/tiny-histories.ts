@@ -15,8 +15,11 @@ interface Drawn {
 export function tinyHistory(type: TransactionHistory['type']): fc.Arbitrary<TransactionHistory> {
   const access = fc.record({ isRead: fc.boolean(), key: fc.constantFrom('x', 'y'), lag: fc.nat(2) });
   const transaction: fc.Arbitrary<Drawn> = fc.record({
-    process: fc.nat(2), accesses: fc.array(access, { minLength: 1, maxLength: 3 }), outcome: fc.constantFrom('ok', 'ok', 'ok', 'ok', 'fail', 'open'),
-    start: fc.nat(8), length: fc.integer({ min: 1, max: 8 }),
+    process: fc.nat(2),
+    accesses: fc.array(access, { minLength: 1, maxLength: 3 }),
+    outcome: fc.constantFrom('ok', 'ok', 'ok', 'ok', 'fail', 'open'),
+    start: fc.nat(8),
+    length: fc.integer({ min: 1, max: 8 }),
   });
   return fc.array(transaction, { minLength: 1, maxLength: 4 }).map((drawn) => played(drawn, type));
 }
@@ -39,15 +42,28 @@ function played(drawn: readonly Drawn[], type: TransactionHistory['type']): Tran
         return { type: 'write', key, value };
       }
       const known = log.slice(0, Math.max(own.get(key) ?? 0, log.length - lag));
-      return type === 'lists' ? { type: 'read-list', key, seen: known } : { type: 'read', key, seen: known.at(-1) ?? null };
+      return type === 'lists'
+        ? { type: 'read-list', key, seen: known }
+        : { type: 'read', key, seen: known.at(-1) ?? null };
     });
     const mention = { line: place + 1, time: null };
     return {
-      process, outcome, accesses: outcome === 'open' ? seen.filter((access) => access.type === 'write') : seen,
-      call: mention, answer: outcome === 'ok' ? mention : null,
+      process,
+      outcome,
+      accesses: outcome === 'open' ? seen.filter((access) => access.type === 'write') : seen,
+      call: mention,
+      answer: outcome === 'ok' ? mention : null,
     };
   });
-  return { type, transactions, events: eventsOf(order.map((number) => at(drawn, number)), transactions), initialOf: () => null };
+  return {
+    type,
+    transactions,
+    events: eventsOf(
+      order.map((number) => at(drawn, number)),
+      transactions,
+    ),
+    initialOf: () => null,
+  };
 }
 
 /** Calls in their order; an answer comes when the next call of its process does at the latest. */

@@ -14,17 +14,22 @@ import { recordedFolder, withRecordedHistories } from '../../support/recorded-hi
 const place = join(recordedFolder, 'beyond-registers');
 const hasThem = existsSync(join(place, 'index.json'));
 
-const Index = z.array(z.object({
-  file: z.string(),
-  model: z.enum(HISTORY_MODELS),
-  /** Of a queue: in which order it must be. */
-  checker: z.string().default(''),
-  level: z.enum(TRANSACTION_LEVELS).optional(),
-  options: z.looseObject({ 'initial': z.record(z.string(), z.number()).optional(), 'allow-negative-balances': z.boolean().default(false) }),
-  verdict: z.enum(['ok', 'violation']),
-  /** Verdicts at other levels. */
-  computedHere: z.partialRecord(z.enum(TRANSACTION_LEVELS), z.enum(['ok', 'violation'])).default({}),
-}));
+const Index = z.array(
+  z.object({
+    file: z.string(),
+    model: z.enum(HISTORY_MODELS),
+    /** Of a queue: in which order it must be. */
+    checker: z.string().default(''),
+    level: z.enum(TRANSACTION_LEVELS).optional(),
+    options: z.looseObject({
+      'initial': z.record(z.string(), z.number()).optional(),
+      'allow-negative-balances': z.boolean().default(false),
+    }),
+    verdict: z.enum(['ok', 'violation']),
+    /** Verdicts at other levels. */
+    computedHere: z.partialRecord(z.enum(TRANSACTION_LEVELS), z.enum(['ok', 'violation'])).default({}),
+  }),
+);
 
 const recorded = hasThem ? Index.parse(JSON.parse(readFileSync(join(place, 'index.json'), 'utf8'))) : [];
 
@@ -34,10 +39,23 @@ describe.skipIf(!hasThem)(withRecordedHistories('recorded workloads are judged r
     const format = guessFormat(file, text) ?? 'edn';
     const parsed = parseRecording(text, format);
     if (!parsed.ok) throw new Error(parsed.problem.message);
-    for (const [asked, expected] of [[level, verdict] as const, ...TRANSACTION_LEVELS.flatMap((each) => (computedHere[each] === undefined ? [] : [[each, computedHere[each]] as const]))]) {
+    for (const [asked, expected] of [
+      [level, verdict] as const,
+      ...TRANSACTION_LEVELS.flatMap((each) =>
+        computedHere[each] === undefined ? [] : [[each, computedHere[each]] as const],
+      ),
+    ]) {
       const judged = judgeRecording(parsed.recording, {
-        model: checker.startsWith('fifo') ? 'fifo-queue' : model, level: asked, format, bounds: DEFAULT_BOUNDS, total: undefined,
-        initial: options.initial === undefined ? { type: 'value', value: null } : { type: 'keys', values: new Map(Object.entries(options.initial)) }, allowsNegativeBalances: options['allow-negative-balances'],
+        model: checker.startsWith('fifo') ? 'fifo-queue' : model,
+        level: asked,
+        format,
+        bounds: DEFAULT_BOUNDS,
+        total: undefined,
+        initial:
+          options.initial === undefined
+            ? { type: 'value', value: null }
+            : { type: 'keys', values: new Map(Object.entries(options.initial)) },
+        allowsNegativeBalances: options['allow-negative-balances'],
       });
       expect(judged.ok ? judged.verdict.verdict : judged.problem.message, asked).toBe(expected);
     }

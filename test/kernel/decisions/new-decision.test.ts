@@ -12,7 +12,9 @@ import { SeededChoices } from '../../../src/kernel/seeded-choices.ts';
 const heat: Decision<number, number> = {
   draw: ({ stream }, most) => stream.between(0, most),
   idle: () => 0,
-  subject: 'disk', name: (n) => `heat/${n}`, range: wholeNumber,
+  subject: 'disk',
+  name: (n) => `heat/${n}`,
+  range: wholeNumber,
   describe: (value, { nth, node }) => `the ${nth} heat of the disk of node ${node} is ${Number(value)}`,
 };
 

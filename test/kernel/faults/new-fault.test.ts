@@ -25,9 +25,13 @@ const hurry: FaultType<typeof fields, 'hurry'> = {
   inject(world, { node, forUs }, nodeOf) {
     const { clock } = world.process(nodeOf(node));
     clock.setDrift(500_000, world.nowUs);
-    world.endLater(forUs, () => { clock.setDrift(0, world.nowUs); });
+    world.endLater(forUs, () => {
+      clock.setDrift(0, world.nowUs);
+    });
   },
-  heal: (world) => { for (const { clock } of world.processes) clock.setDrift(0, world.nowUs); },
+  heal: (world) => {
+    for (const { clock } of world.processes) clock.setDrift(0, world.nowUs);
+  },
   describe: ({ node, forUs }, words) => `hurry the clock of ${words.node(node)}${lasting(forUs)}`,
   sentence: ({ node, forUs }, words) => `the clock of ${words.node(node)} hurries for ${duration(forUs)}`,
   script: ({ node, forUs }) => ['hurry', node, inMs(forUs)],
@@ -41,14 +45,23 @@ const fault = { ...action, at: 10_000 };
 /** The clock of node 1 at each of these times. */
 function clocks(...times: readonly Micros[]): readonly number[] {
   const ticking = times.map((at) => ({ at, type: 'request', node: 1, command: null }) as const);
-  const { find } = play({}, { faults: [fault, ...ticking], disk: { sync: fixed(1), tornPpm: 0 } }, { faultTypes: types });
-  return find('stepped 1 request').filter((line) => times.includes(timeOf(line)))
+  const { find } = play(
+    {},
+    { faults: [fault, ...ticking], disk: { sync: fixed(1), tornPpm: 0 } },
+    { faultTypes: types },
+  );
+  return find('stepped 1 request')
+    .filter((line) => times.includes(timeOf(line)))
     .map((line) => Number(/clock=(\d+)/.exec(line)?.[1]));
 }
 
 test('a case may contain it, and its fields are checked', () => {
   const parse = (one: object): ReturnType<typeof checkCase> =>
-    checkCase({ ...registerCase(), plan: { ...registerCase().plan, faults: [one] } }, [registerSystem], caseSchemaWith(types));
+    checkCase(
+      { ...registerCase(), plan: { ...registerCase().plan, faults: [one] } },
+      [registerSystem],
+      caseSchemaWith(types),
+    );
   expect(parse(fault)).toMatchObject({ ok: true, testCase: { plan: { faults: [fault] } } });
   expect(parse({ ...fault, node: 9 })).toMatchObject({ ok: false, problems: [{ path: 'plan.faults[0].node' }] });
   expect(parse({ ...fault, forUs: -1 })).toMatchObject({ ok: false, problems: [{ path: 'plan.faults[0].forUs' }] });
@@ -69,7 +82,9 @@ test('reports and scripts describe it', () => {
 test('random plans draw it where it is on', () => {
   const scene = { nodes: [1, 2, 3], timers: ['bell'], reactionUs: 1000, chaosUs: 100_000 };
   const draw = (kind: string): readonly string[] =>
-    drawTimedFaults((what) => new Stream(`test/${what}`), { ...scene, kinds: new Set([kind]) }, types).map(({ type }) => type);
+    drawTimedFaults((what) => new Stream(`test/${what}`), { ...scene, kinds: new Set([kind]) }, types).map(
+      ({ type }) => type,
+    );
   expect(new Set(draw('hurry'))).toEqual(new Set(['hurry']));
   expect(draw('crash')).not.toContain('hurry');
 });

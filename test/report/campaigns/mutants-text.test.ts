@@ -1,7 +1,12 @@
 // The table of mutants, at a terminal and as a document.
 
 import { describe, expect, test } from 'vitest';
-import { checkersOf, type ControlResult, type MutantResult, type MutantsResult } from '../../../src/campaign/results/mutants-result.ts';
+import {
+  checkersOf,
+  type ControlResult,
+  type MutantResult,
+  type MutantsResult,
+} from '../../../src/campaign/results/mutants-result.ts';
 import { mutantsMarkdown } from '../../../src/report/campaigns/mutants-markdown.ts';
 import { compact, mutantsText } from '../../../src/report/campaigns/mutants-text.ts';
 import { PLAIN } from '../../../src/report/terminal/paint.ts';
@@ -10,34 +15,81 @@ import { figuresOf, type Kill, type Trial } from '../../../src/run/kills.ts';
 const kill = (seeds: number, by: string): Kill => ({ seeds, events: 1000 * seeds, seed: seeds, by });
 const trial = (rule: Kill | null, outcome: Kill | null): Trial => ({ rule, outcome, client: null });
 
-function mutant(id: string, trials: readonly Trial[], unreachable: string | null = null, tookEffect: number | null = 0): MutantResult {
+function mutant(
+  id: string,
+  trials: readonly Trial[],
+  unreachable: string | null = null,
+  tookEffect: number | null = 0,
+): MutantResult {
   return {
-    id, area: 'election', difficulty: 'easy', explanation: 'A node does what it must not | ever.', source: 'Raft §5', profile: 'default',
-    unreachable, ...figuresOf(trials), seedsPerTrial: 200, tookEffect, seconds: 0.25, replay: null,
+    id,
+    area: 'election',
+    difficulty: 'easy',
+    explanation: 'A node does what it must not | ever.',
+    source: 'Raft §5',
+    profile: 'default',
+    unreachable,
+    ...figuresOf(trials),
+    seedsPerTrial: 200,
+    tookEffect,
+    seconds: 0.25,
+    replay: null,
   };
 }
 
 const control: ControlResult = {
-  id: 'looks-wrong', explanation: 'It looks wrong.', source: 'Raft §5', profile: 'default', expect: 'silent', held: true, silent: true,
-  seeds: 100, shownBy: 'a-goal', shown: 7, by: null, seedsToSpeak: null,
+  id: 'looks-wrong',
+  explanation: 'It looks wrong.',
+  source: 'Raft §5',
+  profile: 'default',
+  expect: 'silent',
+  held: true,
+  silent: true,
+  seeds: 100,
+  shownBy: 'a-goal',
+  shown: 7,
+  by: null,
+  seedsToSpeak: null,
 };
 
-const found = mutant('found-bug', [trial(kill(1, 'a-rule'), kill(4, 'harm')), trial(kill(1, 'a-rule'), kill(30, 'harm')), trial(null, kill(9, 'other'))]);
+const found = mutant('found-bug', [
+  trial(kill(1, 'a-rule'), kill(4, 'harm')),
+  trial(kill(1, 'a-rule'), kill(30, 'harm')),
+  trial(null, kill(9, 'other')),
+]);
 const missed = mutant('missed-bug', [trial(kill(2, 'a-rule'), null), trial(null, kill(5, 'harm')), trial(null, null)]);
 const beyond = mutant('beyond-reach', [], 'it needs drift, which the profile calm does not include');
 
 const result: MutantsResult = {
-  system: 'raft', programVersion: '1', profile: null, nodes: null, stopAt: 'outcome', from: 0, mutants: [found, missed, beyond],
-  controls: [control, { ...control, id: 'never-came', held: false, shown: 0 }], checkers: checkersOf([found, missed], [
-    { name: 'harm', class: 'outcome' }, { name: 'a-rule', class: 'rule' }, { name: 'idle', class: 'client' },
-  ]),
-  leftOut: [{ id: 'no-such-thing', reason: 'there is no such mechanism' }], seeds: 1234, events: 5_600_000, wallSeconds: 61.5, interrupted: false,
+  system: 'raft',
+  programVersion: '1',
+  profile: null,
+  nodes: null,
+  stopAt: 'outcome',
+  from: 0,
+  mutants: [found, missed, beyond],
+  controls: [control, { ...control, id: 'never-came', held: false, shown: 0 }],
+  checkers: checkersOf(
+    [found, missed],
+    [
+      { name: 'harm', class: 'outcome' },
+      { name: 'a-rule', class: 'rule' },
+      { name: 'idle', class: 'client' },
+    ],
+  ),
+  leftOut: [{ id: 'no-such-thing', reason: 'there is no such mechanism' }],
+  seeds: 1234,
+  events: 5_600_000,
+  wallSeconds: 61.5,
+  interrupted: false,
 };
 
 describe('at a terminal', () => {
   test('each mutant has its figures, its trials that found nothing are no secret, and the unreachable is no survivor', () => {
     const text = mutantsText(result, { text: 100, table: Infinity }, PLAIN);
-    expect(text).toMatch(/^found-bug +easy +default +yes +1 \(1 to \?\) +9 \(4 to 30\) +30 +9\.0 k +0\.25 s +- +harm$/m);
+    expect(text).toMatch(
+      /^found-bug +easy +default +yes +1 \(1 to \?\) +9 \(4 to 30\) +30 +9\.0 k +0\.25 s +- +harm$/m,
+    );
     expect(text).toMatch(/^missed-bug +easy +default +1 of 3 /m);
     expect(text).toMatch(/^beyond-reach +easy +default +unreachable /m);
     expect(text).toContain('beyond-reach is unreachable: it needs drift, which the profile calm does not include.');
@@ -49,7 +101,11 @@ describe('at a terminal', () => {
 
   test('a mutant that was missed says whether its change took effect', () => {
     const textOf = (tookEffect: number | null): string =>
-      mutantsText({ ...result, mutants: [{ ...missed, tookEffect }, found] }, { text: Infinity, table: Infinity }, PLAIN);
+      mutantsText(
+        { ...result, mutants: [{ ...missed, tookEffect }, found] },
+        { text: Infinity, table: Infinity },
+        PLAIN,
+      );
     expect(textOf(0)).toContain('missed-bug was not found in every trial: its change never took effect');
     expect(textOf(1200)).toContain('missed-bug was not found in every trial: its change took effect 1,200 times.');
     expect(textOf(null)).not.toContain('took effect');
@@ -68,7 +124,16 @@ describe('at a terminal', () => {
   });
 
   test('counts are short', () => {
-    expect([0, 999, 1000, 9940, 9960, 999_499, 999_501, 12_345_678].map(compact)).toEqual(['0', '999', '1.0 k', '9.9 k', '10 k', '999 k', '1.0 M', '12 M']);
+    expect([0, 999, 1000, 9940, 9960, 999_499, 999_501, 12_345_678].map(compact)).toEqual([
+      '0',
+      '999',
+      '1.0 k',
+      '9.9 k',
+      '10 k',
+      '999 k',
+      '1.0 M',
+      '12 M',
+    ]);
   });
 });
 
@@ -77,7 +142,9 @@ describe('as a document', () => {
 
   test('has a row for each mutant, with what it does and where the paper says otherwise', () => {
     expect(markdown).toContain('1 of 2 mutants found in every trial. 1 of 2 controls behave as expected. 1,234 seeds');
-    expect(markdown).toContain('| `found-bug`: A node does what it must not \\| ever. *Raft §5* | easy | default | 1 (1 to ?) | 9 (4 to 30) | 30 |');
+    expect(markdown).toContain(
+      '| `found-bug`: A node does what it must not \\| ever. *Raft §5* | easy | default | 1 (1 to ?) | 9 (4 to 30) | 30 |',
+    );
     expect(markdown).toContain('**in 1 of 3 trials**');
     expect(markdown).toContain('unreachable: it needs drift');
   });

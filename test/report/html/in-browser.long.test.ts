@@ -14,7 +14,10 @@ import { expectCopies, withoutClipboard } from '../../support/copying.ts';
 const chromium = findChromium();
 const SCREENSHOTS = 'reports/screenshots';
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-pages-'));
-const LINKS = new Map([['a.json', 'a.run.html'], ['a.shrunk.json', null]]);
+const LINKS = new Map([
+  ['a.json', 'a.run.html'],
+  ['a.shrunk.json', null],
+]);
 
 let browser: Browser;
 
@@ -34,7 +37,10 @@ interface Look {
   readonly hasClipboard?: boolean;
 }
 
-async function open(text: string, { width = 1280, scheme = 'light', hasClipboard = true }: Look = {}): Promise<{ readonly page: Page; readonly complaints: readonly string[] }> {
+async function open(
+  text: string,
+  { width = 1280, scheme = 'light', hasClipboard = true }: Look = {},
+): Promise<{ readonly page: Page; readonly complaints: readonly string[] }> {
   const file = join(folder, 'index.html');
   writeFileSync(file, text);
   const page = await browser.newPage({ viewport: { width, height: 900 }, colorScheme: scheme });
@@ -51,7 +57,9 @@ suite('the page of a campaign in a browser (needs Chromium)', () => {
     test(`loads without a complaint in the reader's ${scheme}`, async () => {
       const { page, complaints } = await open(campaignPage(record(), LINKS, null), { scheme });
       await page.screenshot({ path: join(SCREENSHOTS, `campaign-${scheme}.png`), fullPage: true });
-      const lightness = await page.evaluate(() => Number(/\d+/.exec(getComputedStyle(document.body).backgroundColor)?.[0]));
+      const lightness = await page.evaluate(() =>
+        Number(/\d+/.exec(getComputedStyle(document.body).backgroundColor)?.[0]),
+      );
       expect(lightness > 128).toBe(scheme === 'light');
       expect(complaints).toEqual([]);
       await page.close();
@@ -61,13 +69,18 @@ suite('the page of a campaign in a browser (needs Chromium)', () => {
   test('is not wider than a phone, and shows the violation and its command on the first screen', async () => {
     const { page } = await open(campaignPage(record(), LINKS, null), { width: 390 });
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-    expect(await page.locator('.card .command').first().boundingBox()).toMatchObject({ x: expect.any(Number) as number });
+    expect(await page.locator('.card .command').first().boundingBox()).toMatchObject({
+      x: expect.any(Number) as number,
+    });
     expect((await page.locator('.card .command').first().boundingBox())?.y).toBeLessThan(800);
     await page.screenshot({ path: join(SCREENSHOTS, 'campaign-phone.png'), fullPage: true });
     await page.close();
   });
 
-  test.each([['over https', true], ['over plain http, where a browser has no clipboard', false]])('copies a command %s', async (_, hasClipboard) => {
+  test.each([
+    ['over https', true],
+    ['over plain http, where a browser has no clipboard', false],
+  ])('copies a command %s', async (_, hasClipboard) => {
     const { page, complaints } = await open(campaignPage(record(), LINKS, null), { hasClipboard });
     await expectCopies(page, 'whitewater replay out/a.json');
     expect(complaints).toEqual([]);

@@ -19,22 +19,75 @@ import { HOSTILE, hostile, record } from '../../support/campaign-record.ts';
 
 /** The names of all elements, except for the one script that each page has. */
 function tags(page: string): ReadonlySet<string> {
-  return new Set([...page.replace(`<script>${COPY_SCRIPT}</script>`, '').matchAll(/<([a-z][a-z0-9]*)/g)].map(([, name = '']) => name));
+  return new Set(
+    [...page.replace(`<script>${COPY_SCRIPT}</script>`, '').matchAll(/<([a-z][a-z0-9]*)/g)].map(
+      ([, name = '']) => name,
+    ),
+  );
 }
 
-const KNOWN_TAGS = new Set(['html', 'head', 'meta', 'title', 'link', 'style', 'body', 'main', 'header', 'section', 'article', 'p', 'h1', 'h2', 'h3', 'dl',
-  'div', 'dt', 'dd', 'table', 'caption', 'thead', 'tbody', 'tr', 'th', 'td', 'code', 'pre', 'span', 'a', 'ul', 'li', 'figure', 'figcaption', 'svg', 'rect',
-  'path', 'line', 'button', 'circle', 'text', 'g', 'desc', 'b', 'details', 'summary']);
+const KNOWN_TAGS = new Set([
+  'html',
+  'head',
+  'meta',
+  'title',
+  'link',
+  'style',
+  'body',
+  'main',
+  'header',
+  'section',
+  'article',
+  'p',
+  'h1',
+  'h2',
+  'h3',
+  'dl',
+  'div',
+  'dt',
+  'dd',
+  'table',
+  'caption',
+  'thead',
+  'tbody',
+  'tr',
+  'th',
+  'td',
+  'code',
+  'pre',
+  'span',
+  'a',
+  'ul',
+  'li',
+  'figure',
+  'figcaption',
+  'svg',
+  'rect',
+  'path',
+  'line',
+  'button',
+  'circle',
+  'text',
+  'g',
+  'desc',
+  'b',
+  'details',
+  'summary',
+]);
 
 function expectHarmless(page: string): void {
   expect([...tags(page)].filter((tag) => !KNOWN_TAGS.has(tag))).toEqual([]);
   expect(page).not.toContain(HOSTILE);
   expect(page).not.toMatch(/\son[a-z]+\s*=\s*["'a-z]/i);
-  for (const [, address = ''] of page.matchAll(/(?:href|src)="([^"]*)"/g)) expect(address).toMatch(/^(\.\/[^/:<>]*|#signature-\d+|data:,)$/);
+  for (const [, address = ''] of page.matchAll(/(?:href|src)="([^"]*)"/g))
+    expect(address).toMatch(/^(\.\/[^/:<>]*|#signature-\d+|data:,)$/);
 }
 
 describe('the page of a campaign', () => {
-  const pages = new Map([['a.json', 'a.run.html'], ['a.shrunk.json', null]]);
+  const pages = new Map([
+    ['a.json', 'a.run.html'],
+    ['a.shrunk.json', null],
+  ]);
 
   test('has the verdict, each violation with links to its runs, and the command that repeats the campaign', () => {
     const page = campaignPage(record(), pages, null);
@@ -48,16 +101,25 @@ describe('the page of a campaign', () => {
 
   test('begins with what went wrong and what to do; goals that were never reached are one line, if there are any', () => {
     const page = campaignPage(record(), pages, null);
-    const parts = ['<h3>It is gone.</h3>', 'whitewater replay out/a.json', 'What to do next', '<details class="notice"><summary>Goals never reached: 1 of 2</summary>', '<figure'];
+    const parts = [
+      '<h3>It is gone.</h3>',
+      'whitewater replay out/a.json',
+      'What to do next',
+      '<details class="notice"><summary>Goals never reached: 1 of 2</summary>',
+      '<figure',
+    ];
     const places = parts.map((part) => page.indexOf(part));
     expect(places).toEqual([...places].sort((a, b) => a - b));
     expect(places).not.toContain(-1);
     const all = record();
-    expect(campaignPage({ ...all, summary: { ...all.summary, sometimes: { reached: 3 } } }, pages, null)).not.toContain('Goals never reached');
+    expect(campaignPage({ ...all, summary: { ...all.summary, sometimes: { reached: 3 } } }, pages, null)).not.toContain(
+      'Goals never reached',
+    );
   });
 
   test('is the same whatever the clock said, but for what is named after it', () => {
-    const timeless = (text: string): string => text.replaceAll(/<div><dt>[^<]*(second|duration)<\/dt><dd[^>]*>[^<]*<\/dd><\/div>/g, '');
+    const timeless = (text: string): string =>
+      text.replaceAll(/<div><dt>[^<]*(second|duration)<\/dt><dd[^>]*>[^<]*<\/dd><\/div>/g, '');
     const one = record();
     const other: CampaignRecord = { ...one, summary: { ...one.summary, wallSeconds: 99, eventsPerSecond: 1 } };
     expect(campaignPage(other, pages, null)).not.toBe(campaignPage(one, pages, null));
@@ -71,10 +133,30 @@ describe('the page of a campaign', () => {
   });
 
   test('can show a campaign in which nothing was run', () => {
-    const setup = { system: 'raft', profile: 'default', mutant: null, unreachable: null, beyondModel: false, guidance: null, shrinkAttempts: 0 };
-    const course = { interrupted: true, wallSeconds: 0, wallSecondsShrinking: 0, saved: new Map(), known: new Map(), shrunk: new Map(), error: 'why' };
+    const setup = {
+      system: 'raft',
+      profile: 'default',
+      mutant: null,
+      unreachable: null,
+      beyondModel: false,
+      guidance: null,
+      shrinkAttempts: 0,
+    };
+    const course = {
+      interrupted: true,
+      wallSeconds: 0,
+      wallSecondsShrinking: 0,
+      saved: new Map(),
+      known: new Map(),
+      shrunk: new Map(),
+      error: 'why',
+    };
     const fold = new CampaignFold(0);
-    const empty: CampaignRecord = { ...record(), summary: summarise(fold, setup, course), figures: fold.figures.figures(fold.coverage.curve()) };
+    const empty: CampaignRecord = {
+      ...record(),
+      summary: summarise(fold, setup, course),
+      figures: fold.figures.figures(fold.coverage.curve()),
+    };
     const page = campaignPage(empty, pages, null);
     expect(page).toContain('nothing run');
     expect(page).toContain('interrupted');
@@ -92,7 +174,10 @@ describe('campaign.json', () => {
     const json = JSON.parse(formatRecord(record())) as Record<string, unknown>;
     expect(parseRecord({ ...json, formatVersion: 2 })).toEqual({ ok: false, newer: 2 });
     expect(parseRecord({ ...json, repeat: 7 })).toMatchObject({ ok: false, problems: [{ path: 'repeat' }] });
-    expect(parseRecord({ hello: 'world' })).toMatchObject({ ok: false, problems: [{ path: 'document' }, { path: 'formatVersion' }] });
+    expect(parseRecord({ hello: 'world' })).toMatchObject({
+      ok: false,
+      problems: [{ path: 'document' }, { path: 'formatVersion' }],
+    });
     expect(parseRecord(null)).toMatchObject({ ok: false });
   });
 });
@@ -101,15 +186,52 @@ describe('the page of a table of mutants', () => {
   const kill = (seeds: number) => ({ seeds, events: 100 * seeds, seed: seeds, by: 'log-matching' });
   const trials = [1, 4, 9].map((seeds) => ({ rule: kill(1), outcome: kill(seeds), client: null }));
   const mutant = (id: string): MutantsResult['mutants'][number] => ({
-    id, area: 'election', difficulty: 'easy', explanation: `It is ${id}.`, source: 'Raft §5', profile: 'default', unreachable: null,
-    seedsPerTrial: 50, tookEffect: 7, seconds: 1.5, replay: `whitewater replay --break ${id}`, ...figuresOf(trials),
+    id,
+    area: 'election',
+    difficulty: 'easy',
+    explanation: `It is ${id}.`,
+    source: 'Raft §5',
+    profile: 'default',
+    unreachable: null,
+    seedsPerTrial: 50,
+    tookEffect: 7,
+    seconds: 1.5,
+    replay: `whitewater replay --break ${id}`,
+    ...figuresOf(trials),
   });
   const result = (id: string): MutantsResult => ({
-    system: 'raft', programVersion: '1', profile: null, nodes: null, stopAt: 'outcome', from: 0, mutants: [mutant(id), { ...mutant('lost'), ...figuresOf([...trials, { rule: null, outcome: null, client: null }]) }],
-    controls: [{ id: `control ${id}`, explanation: id, source: id, profile: 'default', expect: 'silent', held: true, silent: true, seeds: 9,
-      shownBy: id, shown: 3, by: null, seedsToSpeak: null }],
-    checkers: [{ checker: id, class: 'rule', firstOf: [{ id, trials: 3 }] }], leftOut: [{ id, reason: id }],
-    seeds: 28, events: 2800, wallSeconds: 1, interrupted: false,
+    system: 'raft',
+    programVersion: '1',
+    profile: null,
+    nodes: null,
+    stopAt: 'outcome',
+    from: 0,
+    mutants: [
+      mutant(id),
+      { ...mutant('lost'), ...figuresOf([...trials, { rule: null, outcome: null, client: null }]) },
+    ],
+    controls: [
+      {
+        id: `control ${id}`,
+        explanation: id,
+        source: id,
+        profile: 'default',
+        expect: 'silent',
+        held: true,
+        silent: true,
+        seeds: 9,
+        shownBy: id,
+        shown: 3,
+        by: null,
+        seedsToSpeak: null,
+      },
+    ],
+    checkers: [{ checker: id, class: 'rule', firstOf: [{ id, trials: 3 }] }],
+    leftOut: [{ id, reason: id }],
+    seeds: 28,
+    events: 2800,
+    wallSeconds: 1,
+    interrupted: false,
   });
 
   test('has a dot for each trial, the survivors marked, and the classes beside each other', () => {
@@ -123,23 +245,45 @@ describe('the page of a table of mutants', () => {
     expectHarmless(page);
   });
 
-  test('shows names as text', () => { expectHarmless(mutantsPage(result(HOSTILE))); });
+  test('shows names as text', () => {
+    expectHarmless(mutantsPage(result(HOSTILE)));
+  });
 
   test('is made of what is read back from its file, and of nothing that has another shape', () => {
     const written = result('no-vote');
     expect(parseMutantsResult(JSON.parse(JSON.stringify(written)))).toEqual({ ok: true, value: written });
     const older = { ...written, mutants: written.mutants.map(({ tookEffect: _, ...mutant }) => mutant) };
-    expect(parseMutantsResult(older), 'a file without the count').toMatchObject({ ok: true, value: { mutants: [{ tookEffect: null }, {}] } });
-    expect(parseMutantsResult({ ...written, mutants: 7 })).toMatchObject({ ok: false, problems: [{ path: 'mutants' }] });
+    expect(parseMutantsResult(older), 'a file without the count').toMatchObject({
+      ok: true,
+      value: { mutants: [{ tookEffect: null }, {}] },
+    });
+    expect(parseMutantsResult({ ...written, mutants: 7 })).toMatchObject({
+      ok: false,
+      problems: [{ path: 'mutants' }],
+    });
   });
 });
 
 describe('the page of a folder of cases', () => {
   const testCase: Case = drawCase(raftSystem, at(raftSystem.profiles, 0), 0, 'rule', {});
-  const entry = { file: `x/${HOSTILE}.json`, verdict: 'passed', found: null, expected: HOSTILE, asExpected: false, digest: '', sameDigest: null, replay: `replay ${HOSTILE}` } as const;
+  const entry = {
+    file: `x/${HOSTILE}.json`,
+    verdict: 'passed',
+    found: null,
+    expected: HOSTILE,
+    asExpected: false,
+    digest: '',
+    sameDigest: null,
+    replay: `replay ${HOSTILE}`,
+  } as const;
 
   test('says which are not as expected, and shows names as text', () => {
-    const page = corpusPage(HOSTILE, { cases: [entry, { ...entry, asExpected: true }], asExpected: 1, different: 1 }, [testCase, testCase], new Map([[`${HOSTILE}.json`, null]]));
+    const page = corpusPage(
+      HOSTILE,
+      { cases: [entry, { ...entry, asExpected: true }], asExpected: 1, different: 1 },
+      [testCase, testCase],
+      new Map([[`${HOSTILE}.json`, null]]),
+    );
     expect(page).toContain('1 not as expected');
     expectHarmless(page);
   });

@@ -6,14 +6,30 @@ import { runPage, runTitle, scriptJson } from '../../../src/report/html/run-page
 import { raftSeed } from '../../support/recorded.ts';
 
 const TEMPLATE = '<head><title>Whitewater</title></head><body><!-- whitewater: data --></body>';
-const WILD = ['</script><script>alert(1)</script>', '<!--', '<!-- <script>', ']]>', '\u2028\u2029', '$& $1 $`', '\\u003c', '"\'&'];
+const WILD = [
+  '</script><script>alert(1)</script>',
+  '<!--',
+  '<!-- <script>',
+  ']]>',
+  '\u2028\u2029',
+  '$& $1 $`',
+  '\\u003c',
+  '"\'&',
+];
 
 describe('the page of a run', () => {
   test.each(WILD)('holds %j as data that is read back as it was', (text) => {
     const testCase = raftSeed('default', 1);
-    const data = { case: { ...testCase, plan: { ...testCase.plan, seed: text } }, command: text, digest: '', recording: null, code: text };
+    const data = {
+      case: { ...testCase, plan: { ...testCase.plan, seed: text } },
+      command: text,
+      digest: '',
+      recording: null,
+      code: text,
+    };
     const page = runPage(TEMPLATE, data, text);
-    const [, json = ''] = new RegExp(`<script type="application/json" id="${PAGE_DATA_ID}">(.*)</script></body>$`, 's').exec(page) ?? [];
+    const [, json = ''] =
+      new RegExp(`<script type="application/json" id="${PAGE_DATA_ID}">(.*)</script></body>$`, 's').exec(page) ?? [];
     expect(JSON.parse(json)).toEqual(data);
     expect(json).not.toMatch(/[<>\u2028\u2029]/);
   });
@@ -25,7 +41,9 @@ describe('the page of a run', () => {
 
   test('is refused where the template has no place for its data, or two', () => {
     for (const template of ['<title>Whitewater</title>', `${TEMPLATE}${TEMPLATE}`]) {
-      expect(() => runPage(template, { case: {}, command: '', digest: '', recording: null }, 'x')).toThrow('the template has one');
+      expect(() => runPage(template, { case: {}, command: '', digest: '', recording: null }, 'x')).toThrow(
+        'the template has one',
+      );
     }
   });
 

@@ -10,10 +10,24 @@ import { corpusTests } from '../../../src/report/machine/replay-tests.ts';
 import type { TestReport, TestResult } from '../../../src/report/machine/test-report.ts';
 import { HOSTILE, hostile, record } from '../../support/campaign-record.ts';
 
-const PLAIN: TestResult = { group: 'g', name: 'n', status: 'failed', message: 'm', details: [], file: null, command: null };
+const PLAIN: TestResult = {
+  group: 'g',
+  name: 'n',
+  status: 'failed',
+  message: 'm',
+  details: [],
+  file: null,
+  command: null,
+};
 
 function report(...tests: readonly Partial<TestResult>[]): TestReport {
-  return { name: 'all', summary: 'in short', wallSeconds: 1.5, properties: [], tests: tests.map((test_) => ({ ...PLAIN, ...test_ })) };
+  return {
+    name: 'all',
+    summary: 'in short',
+    wallSeconds: 1.5,
+    properties: [],
+    tests: tests.map((test_) => ({ ...PLAIN, ...test_ })),
+  };
 }
 
 const python = spawnSync('python3', ['-c', 'import xml.etree.ElementTree']).status === 0;
@@ -39,7 +53,12 @@ for suite in root:
     assert [int(suite.get(name)) for name in ('failures', 'errors', 'skipped')] == list(counts.values()), counts
 print(json.dumps(cases))`;
 
-function parsed(xml: string): readonly (readonly [name: string, children: readonly (readonly [tag: string, message: string | null, text: string | null])[]])[] {
+function parsed(
+  xml: string,
+): readonly (readonly [
+  name: string,
+  children: readonly (readonly [tag: string, message: string | null, text: string | null])[],
+])[] {
   const { stdout, stderr, status } = spawnSync('python3', ['-c', READ], { input: xml, encoding: 'utf8' });
   if (status !== 0) throw new Error(stderr);
   return JSON.parse(stdout) as ReturnType<typeof parsed>;
@@ -64,45 +83,75 @@ describe('JUnit XML', () => {
     expect(junitXml(report(wild, { ...wild, status: 'passed' }))).not.toMatch(/^\s*::/m);
   });
 
-  test.skipIf(!python)('is read by a parser as the text that it was, in the shape of Jenkins\' schema (needs python3)', () => {
-    const cases = parsed(junitXml(report(wild, { ...wild, status: 'unknown' }, { ...wild, status: 'skipped' }, { ...wild, status: 'passed', message: '' })));
-    expect(cases.map(([, children]) => children.map(([tag]) => tag))).toEqual([['failure'], ['error'], ['skipped', 'system-out'], ['system-out']]);
-    const [name, [[, message, text] = []] = []] = cases[0] ?? [];
-    // Line ends within an attribute are read as written, since they were written as references.
-    expect(name).toBe(fit(HOSTILE));
-    expect(message).toBe(name);
-    expect(text).toBe([HOSTILE, HOSTILE, `replay: ${HOSTILE}`].map(shown).join('\n'));
-  });
+  test.skipIf(!python)(
+    "is read by a parser as the text that it was, in the shape of Jenkins' schema (needs python3)",
+    () => {
+      const cases = parsed(
+        junitXml(
+          report(
+            wild,
+            { ...wild, status: 'unknown' },
+            { ...wild, status: 'skipped' },
+            { ...wild, status: 'passed', message: '' },
+          ),
+        ),
+      );
+      expect(cases.map(([, children]) => children.map(([tag]) => tag))).toEqual([
+        ['failure'],
+        ['error'],
+        ['skipped', 'system-out'],
+        ['system-out'],
+      ]);
+      const [name, [[, message, text] = []] = []] = cases[0] ?? [];
+      // Line ends within an attribute are read as written, since they were written as references.
+      expect(name).toBe(fit(HOSTILE));
+      expect(message).toBe(name);
+      expect(text).toBe([HOSTILE, HOSTILE, `replay: ${HOSTILE}`].map(shown).join('\n'));
+    },
+  );
 
-  test.skipIf(!python)('of a campaign has a test for each signature, with the command that replays it (needs python3)', () => {
-    const cases = parsed(junitXml(campaignTests(record().summary)));
-    expect(cases.map(([name]) => name)).toEqual(['leader-completeness/gone[commit]', 'seeds that passed']);
-    expect(cases[0]?.[1][0]?.[2]).toContain('replay: whitewater replay out/a.json');
-    expect(parsed(junitXml(campaignTests(hostile(record()).summary)))).toHaveLength(2);
-  });
+  test.skipIf(!python)(
+    'of a campaign has a test for each signature, with the command that replays it (needs python3)',
+    () => {
+      const cases = parsed(junitXml(campaignTests(record().summary)));
+      expect(cases.map(([name]) => name)).toEqual(['leader-completeness/gone[commit]', 'seeds that passed']);
+      expect(cases[0]?.[1][0]?.[2]).toContain('replay: whitewater replay out/a.json');
+      expect(parsed(junitXml(campaignTests(hostile(record()).summary)))).toHaveLength(2);
+    },
+  );
 });
 
 describe('annotations of GitHub', () => {
   test('are one command to a line, with everything escaped that ends a line, a property or its name', () => {
-    const [line = '', ...more] = githubAnnotations(report({ name: 'a: b, c%', message: 'one\r\ntwo: 100%0A', file: 'x:y,z.json' })).trimEnd().split('\n');
+    const [line = '', ...more] = githubAnnotations(
+      report({ name: 'a: b, c%', message: 'one\r\ntwo: 100%0A', file: 'x:y,z.json' }),
+    )
+      .trimEnd()
+      .split('\n');
     expect(line).toBe('::error title=g%3A a%3A b%2C c%25,file=x%3Ay%2Cz.json::one\\r\\ntwo: 100%250A');
     expect(more).toEqual(['::notice title=all::in short']);
   });
 
   test('let no name or message begin a command of its own', () => {
-    const lines = githubAnnotations(campaignTests(hostile(record()).summary)).trimEnd().split(/[\r\n]/);
+    const lines = githubAnnotations(campaignTests(hostile(record()).summary))
+      .trimEnd()
+      .split(/[\r\n]/);
     expect(lines).toHaveLength(2);
     for (const line of lines) expect(line).toMatch(/^::(error|notice) /);
   });
 
   test('are no more than GitHub shows, and say how many there are beyond', () => {
-    const lines = githubAnnotations(report(...Array.from({ length: 14 }, () => ({})))).trimEnd().split('\n');
+    const lines = githubAnnotations(report(...Array.from({ length: 14 }, () => ({}))))
+      .trimEnd()
+      .split('\n');
     expect(lines).toHaveLength(12);
     expect(lines[10]).toBe('::warning title=all::and 4 more');
   });
 
   test('warn of what has no verdict, and say nothing of what passed or was left out', () => {
-    const lines = githubAnnotations(report({ status: 'unknown' }, { status: 'passed' }, { status: 'skipped' })).trimEnd().split('\n');
+    const lines = githubAnnotations(report({ status: 'unknown' }, { status: 'passed' }, { status: 'skipped' }))
+      .trimEnd()
+      .split('\n');
     expect(lines.map((line) => line.split(' ', 1).join(''))).toEqual(['::warning', '::notice']);
   });
 });
@@ -112,18 +161,36 @@ describe('tests', () => {
     const { summary } = record();
     const clean = { ...summary, failed: 0, violations: [], signatures: [], passed: 40 };
     expect(campaignTests(clean).tests).toMatchObject([{ status: 'passed' }]);
-    expect(campaignTests({ ...clean, seeds: 0, passed: 0 }).tests).toMatchObject([{ status: 'unknown', message: 'no seed was run' }]);
+    expect(campaignTests({ ...clean, seeds: 0, passed: 0 }).tests).toMatchObject([
+      { status: 'unknown', message: 'no seed was run' },
+    ]);
   });
 
   test('of known bugs are skipped', () => {
     const { summary } = record();
     const signatures = summary.signatures.map((group) => ({ ...group, known: 'known/a.json' }));
-    expect(campaignTests({ ...summary, signatures, violations: [] }).tests[0]).toMatchObject({ status: 'skipped', file: 'known/a.json' });
+    expect(campaignTests({ ...summary, signatures, violations: [] }).tests[0]).toMatchObject({
+      status: 'skipped',
+      file: 'known/a.json',
+    });
   });
 
   test('of a folder of cases fail where a case does not do what it expects', () => {
-    const entry = { file: 'a.json', verdict: 'passed', found: null, expected: 'x/y', asExpected: false, digest: '', sameDigest: null, replay: 'replay a.json' } as const;
-    expect(corpusTests({ cases: [entry, { ...entry, asExpected: true }], asExpected: 1, different: 1 }, 'x').tests)
-      .toMatchObject([{ status: 'failed', message: 'expected x/y, found passed', command: 'replay a.json' }, { status: 'passed' }]);
+    const entry = {
+      file: 'a.json',
+      verdict: 'passed',
+      found: null,
+      expected: 'x/y',
+      asExpected: false,
+      digest: '',
+      sameDigest: null,
+      replay: 'replay a.json',
+    } as const;
+    expect(
+      corpusTests({ cases: [entry, { ...entry, asExpected: true }], asExpected: 1, different: 1 }, 'x').tests,
+    ).toMatchObject([
+      { status: 'failed', message: 'expected x/y, found passed', command: 'replay a.json' },
+      { status: 'passed' },
+    ]);
   });
 });

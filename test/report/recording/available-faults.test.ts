@@ -17,13 +17,16 @@ function offered(atUs: number, faults: readonly Fault[] = [], change: Partial<Ca
 describe('of a node', () => {
   test('that is up: a crash, a pause, its timers', () => {
     const texts = offered(50_000);
-    for (const text of ['crash node 2', 'pause node 2 for 10 ms', 'fire the resend timer of node 2']) expect(texts).toContain(text);
+    for (const text of ['crash node 2', 'pause node 2 for 10 ms', 'fire the resend timer of node 2'])
+      expect(texts).toContain(text);
     expect(texts).not.toContain('restart node 2');
   });
 
   test('that is down: a restart, and no crash', () => {
     const texts = offered(50_000, [{ at: 40_000, type: 'crash', node: 2 }]);
-    expect(texts.filter((text) => text.endsWith('node 2') && !text.includes('link') && !text.includes('partition'))).toEqual(['restart node 2']);
+    expect(
+      texts.filter((text) => text.endsWith('node 2') && !text.includes('link') && !text.includes('partition')),
+    ).toEqual(['restart node 2']);
     expect(texts.filter((text) => /(pause|timer of) node 2/.test(text))).toEqual([]);
     expect(texts).toContain('crash node 1');
   });
@@ -61,7 +64,9 @@ describe('of links', () => {
   });
 
   test('a cut whose time is over is none', () => {
-    expect(offered(50_000, [{ at: 40_000, type: 'cut', from: 1, to: 2, forUs: 5_000 }])).toContain('cut the link from node 1 to node 2');
+    expect(offered(50_000, [{ at: 40_000, type: 'cut', from: 1, to: 2, forUs: 5_000 }])).toContain(
+      'cut the link from node 1 to node 2',
+    );
   });
 });
 

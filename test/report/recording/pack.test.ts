@@ -13,7 +13,10 @@ import { registerStorm } from '../../support/register.ts';
 import { expectSame } from '../../support/same.ts';
 
 const views = [
-  ...RAFT_CASES.filter((_, i) => i % 2 === 0).map(([name, testCase]) => ({ name, view: recordRun(testCase, raftSystem) })),
+  ...RAFT_CASES.filter((_, i) => i % 2 === 0).map(([name, testCase]) => ({
+    name,
+    view: recordRun(testCase, raftSystem),
+  })),
   { name: 'register', view: recordRun(registerStorm(1), registerSystem) },
 ];
 
@@ -22,17 +25,67 @@ function throughJson(view: RunView): RunView {
 }
 
 /** All but the log. */
-function head({ role, term, votedFor, leader, commitIndex, appliedIndex, durableIndex, snapshotIndex, firstIndex, lastIndex, peers, members }: NodePicture): object {
-  return { role, term, votedFor, leader, commitIndex, appliedIndex, durableIndex, snapshotIndex, firstIndex, lastIndex, peers, members };
+function head({
+  role,
+  term,
+  votedFor,
+  leader,
+  commitIndex,
+  appliedIndex,
+  durableIndex,
+  snapshotIndex,
+  firstIndex,
+  lastIndex,
+  peers,
+  members,
+}: NodePicture): object {
+  return {
+    role,
+    term,
+    votedFor,
+    leader,
+    commitIndex,
+    appliedIndex,
+    durableIndex,
+    snapshotIndex,
+    firstIndex,
+    lastIndex,
+    peers,
+    members,
+  };
 }
 
 describe.each(views)('$name', ({ view }) => {
   const again = throughJson(view);
 
   test('the Case, the outcome and all that lasted or travelled come back', () => {
-    const { testCase, systemName, outcome, violations, nodes, endUs, travels, nodeSpans, cutSpans, closedLinks, operations, landmarks } = view;
+    const {
+      testCase,
+      systemName,
+      outcome,
+      violations,
+      nodes,
+      endUs,
+      travels,
+      nodeSpans,
+      cutSpans,
+      closedLinks,
+      operations,
+      landmarks,
+    } = view;
     expect(again).toMatchObject({
-      testCase, systemName, outcome, violations, nodes, endUs, travels, nodeSpans, cutSpans, closedLinks, operations, landmarks,
+      testCase,
+      systemName,
+      outcome,
+      violations,
+      nodes,
+      endUs,
+      travels,
+      nodeSpans,
+      cutSpans,
+      closedLinks,
+      operations,
+      landmarks,
     });
     expect(again.travels).toHaveLength(travels.length);
     expect(again.landmarks).toHaveLength(landmarks.length);
@@ -40,9 +93,17 @@ describe.each(views)('$name', ({ view }) => {
 
   test('every event comes back, with its words', () => {
     const { count, timeUs, cause, node, kind } = view.events;
-    expect(again.events).toEqual({ count, timeUs: Array.from(timeUs), cause: Array.from(cause), node: Array.from(node), kind });
+    expect(again.events).toEqual({
+      count,
+      timeUs: Array.from(timeUs),
+      cause: Array.from(cause),
+      node: Array.from(node),
+      kind,
+    });
     for (let event = 0; event < count; event++) expectSame(again.words(event), view.words(event));
-    expect([0, view.endUs >> 1, view.endUs].map((us) => again.eventAt(us))).toEqual([0, view.endUs >> 1, view.endUs].map((us) => view.eventAt(us)));
+    expect([0, view.endUs >> 1, view.endUs].map((us) => again.eventAt(us))).toEqual(
+      [0, view.endUs >> 1, view.endUs].map((us) => view.eventAt(us)),
+    );
   });
 
   test('every picture comes back, with its log', () => {
@@ -54,8 +115,10 @@ describe.each(views)('$name', ({ view }) => {
           expect(unpacked).toBe(picture);
           continue;
         }
-        expectSame([head(unpacked), unpacked.cell(picture.lastIndex), unpacked.cell(picture.lastIndex + 1)],
-          [head(picture), picture.cell(picture.lastIndex), null]);
+        expectSame(
+          [head(unpacked), unpacked.cell(picture.lastIndex), unpacked.cell(picture.lastIndex + 1)],
+          [head(picture), picture.cell(picture.lastIndex), null],
+        );
         if (event % 97 !== 0) continue;
         for (let index = picture.firstIndex - 1; index <= picture.lastIndex; index++) {
           expectSame(unpacked.cell(index), picture.cell(index));

@@ -21,7 +21,12 @@ interface Recorded {
 }
 
 const recorded: readonly Recorded[] = [
-  ...RAFT_CASES.map(([name, testCase]) => ({ name, testCase, system: raftSystem, view: recordRun(testCase, raftSystem) })),
+  ...RAFT_CASES.map(([name, testCase]) => ({
+    name,
+    testCase,
+    system: raftSystem,
+    view: recordRun(testCase, raftSystem),
+  })),
   ...[1, 2, 3].map((seed) => {
     const testCase = registerStorm(seed);
     return { name: `register ${seed}`, testCase, system: registerSystem, view: recordRun(testCase, registerSystem) };
@@ -44,7 +49,12 @@ describe.each(recorded)('$name', (each) => {
   test('every event has its time, its cause before it, and its place by time', () => {
     const times: number[] = [0];
     const causes: number[] = [0];
-    watch(each, (moment) => ({ began: () => { times.push(moment.nowUs); causes.push(moment.cause); } }));
+    watch(each, (moment) => ({
+      began: () => {
+        times.push(moment.nowUs);
+        causes.push(moment.cause);
+      },
+    }));
     expect([...Array.from(events.timeUs)]).toEqual(times);
     expect([...Array.from(events.cause)]).toEqual(causes);
     expect(causes.every((cause, event) => cause <= event)).toBe(true);
@@ -57,16 +67,32 @@ describe.each(recorded)('$name', (each) => {
 
   test('every message that was sent or doubled is a travel, with what became of it', () => {
     const sent = new Map<string, number>();
-    const count = (key: string, by = 1): void => { sent.set(key, (sent.get(key) ?? 0) + by); };
+    const count = (key: string, by = 1): void => {
+      sent.set(key, (sent.get(key) ?? 0) + by);
+    };
     watch(each, (moment) => ({
-      sent: (from, to, { type }) => { count(`${from}>${to} ${type} sent at ${moment.event}`); },
-      duplicated: (from, to, { type }) => { count(`${from}>${to} ${type} sent at ${moment.event}`); },
-      stepped: (node, event) => {
-        if (event.type === 'message') count(`${event.from}>${node} ${event.message.type} arrived at ${moment.event} ${moment.nowUs} of ${moment.cause}`);
+      sent: (from, to, { type }) => {
+        count(`${from}>${to} ${type} sent at ${moment.event}`);
       },
-      undelivered: (from, to, { type }, reason, sentAt) => { count(`${from}>${to} ${type} ${reason} at ${moment.nowUs} of ${sentAt}`); },
+      duplicated: (from, to, { type }) => {
+        count(`${from}>${to} ${type} sent at ${moment.event}`);
+      },
+      stepped: (node, event) => {
+        if (event.type === 'message')
+          count(
+            `${event.from}>${node} ${event.message.type} arrived at ${moment.event} ${moment.nowUs} of ${moment.cause}`,
+          );
+      },
+      undelivered: (from, to, { type }, reason, sentAt) => {
+        count(`${from}>${to} ${type} ${reason} at ${moment.nowUs} of ${sentAt}`);
+      },
     }));
-    const reasons = { 'the network lost it': 'lost', 'the link is cut': 'cut', 'the node is down': 'down', 'it was dropped': 'dropped' };
+    const reasons = {
+      'the network lost it': 'lost',
+      'the link is cut': 'cut',
+      'the node is down': 'down',
+      'it was dropped': 'dropped',
+    };
     for (const { from, to, type, sentAt, arrivedAt, lost, endUs: end } of travels) {
       count(`${from}>${to} ${type} sent at ${sentAt}`, -1);
       const reason = Object.entries(reasons).find(([words]) => words === lost)?.[1];
@@ -79,7 +105,11 @@ describe.each(recorded)('$name', (each) => {
   });
 
   test('travels stand in the order in which they were sent, and never end before they begin', () => {
-    expect(travels.every(({ sentAt, sentUs }, i) => sentAt >= (travels[i - 1]?.sentAt ?? 0) && sentUs === events.timeUs[sentAt])).toBe(true);
+    expect(
+      travels.every(
+        ({ sentAt, sentUs }, i) => sentAt >= (travels[i - 1]?.sentAt ?? 0) && sentUs === events.timeUs[sentAt],
+      ),
+    ).toBe(true);
     expect(travels.every(({ sentUs, endUs: end }) => sentUs <= end && end <= endUs)).toBe(true);
   });
 
@@ -98,14 +128,24 @@ describe.each(recorded)('$name', (each) => {
   test('a node is down, refuses or is retired in its spans exactly while it does so', () => {
     const marks: string[] = [];
     watch(each, (moment) => {
-      const say = (node: number, what: string): void => { marks.push(`${node} ${what} ${moment.nowUs}`); };
+      const say = (node: number, what: string): void => {
+        marks.push(`${node} ${what} ${moment.nowUs}`);
+      };
       return {
-        crashed: (node) => { say(node, 'down'); }, refused: (node) => { say(node, 'refused'); },
-        retired: (node) => { say(node, 'retired'); },
+        crashed: (node) => {
+          say(node, 'down');
+        },
+        refused: (node) => {
+          say(node, 'refused');
+        },
+        retired: (node) => {
+          say(node, 'retired');
+        },
       };
     });
     for (const { node, state, fromUs } of view.nodeSpans) {
-      if (['down', 'refused', 'retired'].includes(state) && fromUs > 0) expect(marks).toContain(`${node} ${state} ${fromUs}`);
+      if (['down', 'refused', 'retired'].includes(state) && fromUs > 0)
+        expect(marks).toContain(`${node} ${state} ${fromUs}`);
     }
   });
 
@@ -113,25 +153,45 @@ describe.each(recorded)('$name', (each) => {
     const calls: string[] = [];
     const returns: string[] = [];
     watch(each, (moment) => ({
-      invoked: (client, operation) => { calls.push(`${client}/${operation} at ${moment.event} ${moment.nowUs}`); },
-      returned: (client, operation, { type }) => { returns.push(`${client}/${operation} ${type} at ${moment.event} ${moment.nowUs}`); },
+      invoked: (client, operation) => {
+        calls.push(`${client}/${operation} at ${moment.event} ${moment.nowUs}`);
+      },
+      returned: (client, operation, { type }) => {
+        returns.push(`${client}/${operation} ${type} at ${moment.event} ${moment.nowUs}`);
+      },
     }));
     const { operations } = view;
-    expect(operations.map(({ client, operation, invokedAt, fromUs }) => `${client}/${operation} at ${invokedAt} ${fromUs}`)).toEqual(calls);
+    expect(
+      operations.map(({ client, operation, invokedAt, fromUs }) => `${client}/${operation} at ${invokedAt} ${fromUs}`),
+    ).toEqual(calls);
     const ended = operations.filter(({ outcome }) => outcome !== 'open');
-    expect(ended.map(({ client, operation, outcome, returnedAt, toUs }) => `${client}/${operation} ${outcome} at ${returnedAt ?? 0} ${toUs}`).sort())
-      .toEqual(returns.sort());
+    expect(
+      ended
+        .map(
+          ({ client, operation, outcome, returnedAt, toUs }) =>
+            `${client}/${operation} ${outcome} at ${returnedAt ?? 0} ${toUs}`,
+        )
+        .sort(),
+    ).toEqual(returns.sort());
     expect(ended.some(({ answer }) => answer !== null)).toBe(true);
-    expect(operations.filter(({ outcome }) => outcome === 'open').every(({ returnedAt, toUs, answer }) =>
-      returnedAt === null && toUs === endUs && answer === null)).toBe(true);
+    expect(
+      operations
+        .filter(({ outcome }) => outcome === 'open')
+        .every(({ returnedAt, toUs, answer }) => returnedAt === null && toUs === endUs && answer === null),
+    ).toBe(true);
   });
 
   test('a link is closed in its spans exactly while messages do not pass it', () => {
     const changes: string[] = [];
     watch(each, (moment) => ({
-      linkChanged: (from, to, open) => { changes.push(`${moment.nowUs} ${from}>${to} ${open ? 'opens' : 'closes'}`); },
+      linkChanged: (from, to, open) => {
+        changes.push(`${moment.nowUs} ${from}>${to} ${open ? 'opens' : 'closes'}`);
+      },
     }));
-    const told = view.closedLinks.flatMap(({ from, to, fromUs, toUs }) => [`${fromUs} ${from}>${to} closes`, `${toUs} ${from}>${to} opens`]);
+    const told = view.closedLinks.flatMap(({ from, to, fromUs, toUs }) => [
+      `${fromUs} ${from}>${to} closes`,
+      `${toUs} ${from}>${to} opens`,
+    ]);
     expect(changes.filter((change) => !told.includes(change))).toEqual([]);
     expect(told.filter((change) => !changes.includes(change) && !change.startsWith(`${endUs} `))).toEqual([]);
   });
@@ -140,18 +200,32 @@ describe.each(recorded)('$name', (each) => {
     for (const { from, to, fromUs, toUs } of view.closedLinks) {
       const over = view.cutSpans.filter((span) => span.fromUs <= fromUs && span.toUs >= fromUs);
       expect(over.length, `${from}>${to} at ${fromUs}`).toBeGreaterThan(0);
-      expect(view.cutSpans.some((span) => span.toUs === toUs), `${from}>${to} until ${toUs}`).toBe(true);
+      expect(
+        view.cutSpans.some((span) => span.toUs === toUs),
+        `${from}>${to} until ${toUs}`,
+      ).toBe(true);
     }
   });
 
   test('landmarks stand by event, and each violation and crash is one', () => {
     const crashes: number[] = [];
-    watch(each, (moment) => ({ crashed: () => { crashes.push(moment.event); } }));
+    watch(each, (moment) => ({
+      crashed: () => {
+        crashes.push(moment.event);
+      },
+    }));
     const { landmarks } = view;
     // A violation that is found at the end of the run comes after the last event.
-    expect(landmarks.every(({ event, timeUs }, i) => event >= (landmarks[i - 1]?.event ?? 0) && timeUs >= (events.timeUs[event] ?? Infinity))).toBe(true);
+    expect(
+      landmarks.every(
+        ({ event, timeUs }, i) =>
+          event >= (landmarks[i - 1]?.event ?? 0) && timeUs >= (events.timeUs[event] ?? Infinity),
+      ),
+    ).toBe(true);
     expect(landmarks.filter(({ type }) => type === 'crash').map(({ event }) => event)).toEqual(crashes);
-    expect(landmarks.filter(({ type }) => type === 'violation').map(({ event }) => event)).toEqual(view.violations.map(({ event }) => event));
+    expect(landmarks.filter(({ type }) => type === 'violation').map(({ event }) => event)).toEqual(
+      view.violations.map(({ event }) => event),
+    );
   });
 
   test('the words of an event name the node that it is about', () => {
@@ -160,7 +234,8 @@ describe.each(recorded)('$name', (each) => {
       const words = view.words(event);
       const node = present(events.node[event], 'a node or 0');
       if (words.length > 0) told++;
-      if (events.kind[event] === 'message' && words[0]?.startsWith(`node ${node} `) !== true) expect(words[0]).toMatch(new RegExp(`^node ${node} `));
+      if (events.kind[event] === 'message' && words[0]?.startsWith(`node ${node} `) !== true)
+        expect(words[0]).toMatch(new RegExp(`^node ${node} `));
       const odd = words.filter((sentence) => !/^(node \d+|client \d+|probe|operator|network|fault:) \S/.test(sentence));
       if (odd.length > 0) expect(odd).toEqual([]);
     }

@@ -11,7 +11,9 @@ test.each(['no-uptodate', 'ack-before-sync', 'prevote-no-checkquorum'])('of %s',
   const found = firstHarm(mutant);
   const { violation, slice } = explain(found, raftSystem, undefined, hasNews(raftSystem.narrate));
   const view = recordRun({ ...found.testCase, stopAt: 'end', maxEvents: violation.event + 500 }, raftSystem);
-  const same = view.violations.filter(({ checker, event }) => checker === violation.checker && event === violation.event);
+  const same = view.violations.filter(
+    ({ checker, event }) => checker === violation.checker && event === violation.event,
+  );
   expect(same).toHaveLength(1);
   for (const each of same) {
     const expected = new Set([...slice.steps.map(({ traced }) => traced.event), violation.event]);

@@ -62,7 +62,9 @@ describe.each(cases)('$name', ({ testCase }) => {
         expect(digestUpTo(event, other), action.type).toBe(upTo);
         expect(digestOf(other), action.type).not.toBe(view.outcome.digest);
         const marks = recordRun(other, raftSystem).landmarks.filter((mark) => mark.timeUs === timeUs);
-        expect(marks.length, action.type).toBeGreaterThan(view.landmarks.filter((mark) => mark.timeUs === timeUs).length);
+        expect(marks.length, action.type).toBeGreaterThan(
+          view.landmarks.filter((mark) => mark.timeUs === timeUs).length,
+        );
       }
     }
   });
@@ -70,8 +72,12 @@ describe.each(cases)('$name', ({ testCase }) => {
   test('it is a Case that can be saved and read', () => {
     const [event = 1] = events;
     const luck = withOtherLuck(testCase, event, 'other');
-    for (const other of [luck, ...oneOfEach(availableFaults(view, event, raftSystem)).map(({ action }) =>
-      withFault(luck, present(view.events.timeUs[event], 'its time'), action))]) {
+    for (const other of [
+      luck,
+      ...oneOfEach(availableFaults(view, event, raftSystem)).map(({ action }) =>
+        withFault(luck, present(view.events.timeUs[event], 'its time'), action),
+      ),
+    ]) {
       const parsed = parseCase(JSON.parse(formatCase(other)), [raftSystem]);
       expect(parsed).toMatchObject({ ok: true });
       if (parsed.ok) expect(digestOf(parsed.testCase)).toBe(digestOf(other));
@@ -87,7 +93,11 @@ describe('what was expected of a Case', () => {
   const expecting: Case = { ...drawn, expect: { digest: '0'.repeat(16), checker: null, signature: null } };
 
   test('is expected no more of one that goes its own way', () => {
-    const others = [withOtherLuck(expecting, 5, 'x'), withFault(expecting, 5, { type: 'heal' }), withoutStop(expecting)];
+    const others = [
+      withOtherLuck(expecting, 5, 'x'),
+      withFault(expecting, 5, { type: 'heal' }),
+      withoutStop(expecting),
+    ];
     expect(others.map((each) => each.expect)).toEqual([undefined, undefined, undefined]);
   });
 });

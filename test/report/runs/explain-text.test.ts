@@ -7,9 +7,15 @@ import { explainText } from '../../../src/report/runs/explain-text.ts';
 import { PLAIN } from '../../../src/report/terminal/paint.ts';
 
 const fallen: Violation = {
-  checker: 'election-safety', class: 'outcome', clause: 'two-leaders', signature: 'election-safety/two-leaders[becomeLeader]',
-  message: 'Node 3 became leader of term 1, but node 1 had become leader of that term before.', source: 'Raft Fig. 3', node: 3,
-  event: 1234, timeUs: 98_765,
+  checker: 'election-safety',
+  class: 'outcome',
+  clause: 'two-leaders',
+  signature: 'election-safety/two-leaders[becomeLeader]',
+  message: 'Node 3 became leader of term 1, but node 1 had become leader of that term before.',
+  source: 'Raft Fig. 3',
+  node: 3,
+  event: 1234,
+  timeUs: 98_765,
 };
 
 function step(number: number, text: string, ...because: readonly number[]): StoryStep {
@@ -23,7 +29,9 @@ function textOf(result: Partial<ExplainResult>, verbose = true): string {
 }
 
 test('a reason is named where it is not simply the step before', () => {
-  expect(textOf({ steps: [step(1, 'stands'), step(2, 'votes', 1), step(3, 'stands'), step(4, 'votes again', 1, 2, 3)] })).toBe(
+  expect(
+    textOf({ steps: [step(1, 'stands'), step(2, 'votes', 1), step(3, 'stands'), step(4, 'votes again', 1, 2, 3)] }),
+  ).toBe(
     `How raft violates election-safety (4 steps of 2,000 events):
 
   1.      1.3 ms  node 1 stands.
@@ -35,7 +43,8 @@ This violates election-safety (outcome) at event 1,234, 98.8 ms:
   Node 3 became leader of term 1, but node 1 had become leader of that term
   before.
   see Raft Fig. 3
-The complete timeline: TIMELINE`);
+The complete timeline: TIMELINE`,
+  );
 });
 
 test('what is left out stands at the start, with the command that tells it', () => {
@@ -47,7 +56,9 @@ test('what is left out stands at the start, with the command that tells it', () 
 test('a summary replaces the steps, and the last lines say how to see them all', () => {
   const steps = Array.from({ length: 12 }, (_, i) => step(i + 1, 'votes'));
   const text = textOf({ steps, summary: [step(1, 'leads'), step(2, 'commits', 1)] });
-  expect(text).toMatch(/\(2 steps of 2,000 events\):\n\n +… 10 less important steps not shown\n {2}1\. .*leads\.\n {2}2\. .*commits\.\n\n/);
+  expect(text).toMatch(
+    /\(2 steps of 2,000 events\):\n\n +… 10 less important steps not shown\n {2}1\. .*leads\.\n {2}2\. .*commits\.\n\n/,
+  );
   expect(text).toContain('More steps: MORE');
 });
 
@@ -60,7 +71,9 @@ describe('harm that lies in what did not happen', () => {
 
   test('is called that, and what is left out lies between the start and the end', () => {
     const text = textOf({ violation: awaited, steps: [step(1, 'heals'), step(2, 'stands')], omitted: 3 });
-    expect(text.replaceAll(/\s+/g, ' ')).toMatch(/^In raft, liveness-after-heal is violated because something did NOT happen.*began at event 900 /);
+    expect(text.replaceAll(/\s+/g, ' ')).toMatch(
+      /^In raft, liveness-after-heal is violated because something did NOT happen.*began at event 900 /,
+    );
     expect(text).toMatch(/node 1 heals\.\n +… 3 more events in between\n {2}2\./);
     expect(text).toContain('The complete state of the nodes: NODES');
   });

@@ -95,7 +95,9 @@ describe('what is no news', () => {
   });
 
   test('a heartbeat that brings a commit index is told', () => {
-    expect(texts(lines)).toMatch(/receives a heartbeat from node 1 \(term 1, committed up to 1\), commits up to\s+index 1/);
+    expect(texts(lines)).toMatch(
+      /receives a heartbeat from node 1 \(term 1, committed up to 1\), commits up to\s+index 1/,
+    );
   });
 });
 
@@ -114,52 +116,75 @@ describe('why', () => {
     const lines = timelineOf(failover, undefined, { width: 200 });
     const sender = lines.find((line) => line.includes('sends a vote to node 1 (term 1)'));
     const event = /#(\d+)/.exec(sender ?? '')?.[1];
-    const isArrival = (line: string): boolean => line.includes('receives a vote from') && line.endsWith(`← sent at #${event ?? '?'}`);
+    const isArrival = (line: string): boolean =>
+      line.includes('receives a vote from') && line.endsWith(`← sent at #${event ?? '?'}`);
     expect(lines.filter(isArrival)).toHaveLength(1);
   });
 });
 
 describe('faults', () => {
   test('a cut is told, and what it takes', () => {
-    const text = texts(timelineOf(scripted((world) => {
-      const cluster = world.cluster({ nodes: 3, timers: 'scripted' });
-      cluster.cut(1, 2);
-      cluster.timeout(1);
-      cluster.run(10);
-    })));
+    const text = texts(
+      timelineOf(
+        scripted((world) => {
+          const cluster = world.cluster({ nodes: 3, timers: 'scripted' });
+          cluster.cut(1, 2);
+          cluster.timeout(1);
+          cluster.run(10);
+        }),
+      ),
+    );
     expect(text).toContain('cut the link from node 1 to node 2');
-    expect(text.replaceAll(/\s+/g, ' ')).toContain('does not receive a vote request (term 1, empty log) from node 1 because the link is cut');
+    expect(text.replaceAll(/\s+/g, ' ')).toContain(
+      'does not receive a vote request (term 1, empty log) from node 1 because the link is cut',
+    );
   });
 
   test('a message that is doubled is told once, with its double', () => {
-    const text = texts(timelineOf(scripted((world) => {
-      const cluster = world.cluster({ nodes: 3, network: 'held' });
-      cluster.duplicateNext(1, 2, 'requestVote');
-      cluster.timeout(1);
-    }), undefined, { width: 200 }));
+    const text = texts(
+      timelineOf(
+        scripted((world) => {
+          const cluster = world.cluster({ nodes: 3, network: 'held' });
+          cluster.duplicateNext(1, 2, 'requestVote');
+          cluster.timeout(1);
+        }),
+        undefined,
+        { width: 200 },
+      ),
+    );
     expect(text).toContain('to nodes 2 and 3; network duplicates the message to node 2');
   });
 
   test('a crash says what survives on the disk', () => {
-    const text = texts(timelineOf(scripted((world) => {
-      const cluster = world.cluster({ nodes: 1, timers: 'scripted', syncMs: 10 });
-      cluster.timeout(1);
-      cluster.run(20);
-      cluster.propose(1, { type: 'put', key: 'x', value: 1 });
-      cluster.propose(1, { type: 'put', key: 'x', value: 2 });
-      cluster.crash(1, { keeps: 1, torn: true });
-      cluster.restart(1);
-    })));
+    const text = texts(
+      timelineOf(
+        scripted((world) => {
+          const cluster = world.cluster({ nodes: 1, timers: 'scripted', syncMs: 10 });
+          cluster.timeout(1);
+          cluster.run(20);
+          cluster.propose(1, { type: 'put', key: 'x', value: 1 });
+          cluster.propose(1, { type: 'put', key: 'x', value: 2 });
+          cluster.crash(1, { keeps: 1, torn: true });
+          cluster.restart(1);
+        }),
+      ),
+    );
     expect(text).toContain('crashes (keeps 1 of 2 unsynced records; a torn record remains on disk)');
-    expect(text.replaceAll(/\s+/g, ' ')).toContain('has lost log entry 3 and discards the torn record at the end of its journal');
+    expect(text.replaceAll(/\s+/g, ' ')).toContain(
+      'has lost log entry 3 and discards the torn record at the end of its journal',
+    );
   });
 
   test('a crash of a node that is down already is told as the fault that it is', () => {
-    const text = texts(timelineOf(scripted((world) => {
-      const cluster = world.cluster({ nodes: 3, network: 'held' });
-      cluster.crash(1);
-      cluster.crash(1);
-    })));
+    const text = texts(
+      timelineOf(
+        scripted((world) => {
+          const cluster = world.cluster({ nodes: 3, network: 'held' });
+          cluster.crash(1);
+          cluster.crash(1);
+        }),
+      ),
+    );
     expect(text.match(/crashes \(all its writes were on disk\)/g)).toHaveLength(1);
     expect(text.match(/^crash node 1$/gm)).toHaveLength(1);
   });
@@ -167,15 +192,21 @@ describe('faults', () => {
 
 describe('faults of disks', () => {
   test('a sync error and a full disk say why their node goes down', () => {
-    const text = texts(timelineOf(scripted((world) => {
-      const cluster = world.cluster({ nodes: 1, timers: 'scripted', syncMs: 10 });
-      cluster.timeout(1);
-      cluster.fault({ type: 'syncError', node: 1, downUs: 5000 });
-      cluster.run(20);
-      cluster.fault({ type: 'fullDisk', node: 1, forUs: 900_000, downUs: 7000 });
-      cluster.timeout(1);
-      cluster.run(1);
-    }), undefined, { width: 200 }));
+    const text = texts(
+      timelineOf(
+        scripted((world) => {
+          const cluster = world.cluster({ nodes: 1, timers: 'scripted', syncMs: 10 });
+          cluster.timeout(1);
+          cluster.fault({ type: 'syncError', node: 1, downUs: 5000 });
+          cluster.run(20);
+          cluster.fault({ type: 'fullDisk', node: 1, forUs: 900_000, downUs: 7000 });
+          cluster.timeout(1);
+          cluster.run(1);
+        }),
+        undefined,
+        { width: 200 },
+      ),
+    );
     expect(text).toContain('let the next sync of node 1 fail (restart after 5 ms)');
     expect(text).toMatch(/^gets an error from a disk sync and crashes \(.*← written at #\d+$/m);
     expect(text).toContain('fill the disk of node 1 for 900 ms (each write crashes the node for 7 ms)');
@@ -183,21 +214,27 @@ describe('faults of disks', () => {
   });
 
   test('a lie is told when it comes out, and rot when the node refuses it', () => {
-    const text = texts(timelineOf(scripted((world) => {
-      const cluster = world.cluster({ nodes: 1, timers: 'scripted', syncMs: 10 });
-      cluster.fault({ type: 'lyingSync', node: 1, forUs: 50_000 });
-      cluster.timeout(1);
-      cluster.run(15);
-      cluster.crash(1);
-      cluster.restart(1);
-      cluster.run(100);
-      cluster.timeout(1);
-      cluster.run(100);
-      cluster.fault({ type: 'bitRot', node: 1 });
-      cluster.crash(1);
-      cluster.restart(1);
-      cluster.run(1);
-    }), undefined, { width: 200 }));
+    const text = texts(
+      timelineOf(
+        scripted((world) => {
+          const cluster = world.cluster({ nodes: 1, timers: 'scripted', syncMs: 10 });
+          cluster.fault({ type: 'lyingSync', node: 1, forUs: 50_000 });
+          cluster.timeout(1);
+          cluster.run(15);
+          cluster.crash(1);
+          cluster.restart(1);
+          cluster.run(100);
+          cluster.timeout(1);
+          cluster.run(100);
+          cluster.fault({ type: 'bitRot', node: 1 });
+          cluster.crash(1);
+          cluster.restart(1);
+          cluster.run(1);
+        }),
+        undefined,
+        { width: 200 },
+      ),
+    );
     expect(text).toContain('let the disk of node 1 report syncs that it has not done for 50 ms');
     expect(text).toMatch(/crashes \(loses a record that its disk had reported as synced, and all later records\)/);
     expect(text).toContain('damage a synced record on the disk of node 1');
@@ -205,27 +242,41 @@ describe('faults of disks', () => {
   });
 
   test('the others are told as they strike', () => {
-    const text = texts(timelineOf(scripted((world) => {
-      const cluster = world.cluster({ nodes: 3, timers: 'scripted' });
-      cluster.fault({ type: 'stallDisk', node: 1, forUs: 3000 });
-      cluster.fault({ type: 'clogNode', node: 2, forUs: 4000 });
-      cluster.fault({ type: 'silentCorruption', node: 2 });
-      cluster.fault({ type: 'loseDisk', node: 3, downUs: 5000 });
-      cluster.run(10);
-    }), undefined, { width: 200 }));
+    const text = texts(
+      timelineOf(
+        scripted((world) => {
+          const cluster = world.cluster({ nodes: 3, timers: 'scripted' });
+          cluster.fault({ type: 'stallDisk', node: 1, forUs: 3000 });
+          cluster.fault({ type: 'clogNode', node: 2, forUs: 4000 });
+          cluster.fault({ type: 'silentCorruption', node: 2 });
+          cluster.fault({ type: 'loseDisk', node: 3, downUs: 5000 });
+          cluster.run(10);
+        }),
+        undefined,
+        { width: 200 },
+      ),
+    );
     expect(text).toContain('stall the disk of node 1 for 3 ms');
     expect(text).toContain('hold back all messages from and to node 2 for 4 ms');
     expect(text).toContain('change a synced record on the disk of node 2, with a valid checksum');
-    expect(text).toMatch(/replace the disk of node 3 with an empty one \(restart after 5 ms\); node 3 crashes \(all its writes were on disk\)/);
+    expect(text).toMatch(
+      /replace the disk of node 3 with an empty one \(restart after 5 ms\); node 3 crashes \(all its writes were on disk\)/,
+    );
   });
 });
 
 test('a node that is switched off for good is told of once', () => {
-  const text = texts(timelineOf(scripted((world) => {
-    const cluster = world.cluster({ nodes: 3, network: 'held' });
-    cluster.fault({ type: 'retire', node: 1 });
-    cluster.fault({ type: 'retire', node: 1 });
-  }), undefined, { width: 200 }));
+  const text = texts(
+    timelineOf(
+      scripted((world) => {
+        const cluster = world.cluster({ nodes: 3, network: 'held' });
+        cluster.fault({ type: 'retire', node: 1 });
+        cluster.fault({ type: 'retire', node: 1 });
+      }),
+      undefined,
+      { width: 200 },
+    ),
+  );
   expect(text).toContain('crashes (all its writes were on disk) and is shut down for good');
   expect(text.match(/^shut down node 1 for good$/gm)).toHaveLength(1);
 });
@@ -240,7 +291,11 @@ test('the operator is called by its name, and so is the probe', () => {
 });
 
 test('clients speak for themselves', () => {
-  const text = timelineOf(scripted((world) => { world.cluster({ nodes: 3, clients: 1 }).run(300); })).join('\n');
+  const text = timelineOf(
+    scripted((world) => {
+      world.cluster({ nodes: 3, clients: 1 }).run(300);
+    }),
+  ).join('\n');
   expect(text).toMatch(/client 1 +starts operation 1 to .* and sends request 1 to node 2/);
   expect(text).toMatch(/client 1 +tries operation 1 again with request 2 to node 3 +← answered at #/);
   expect(text).toMatch(/client 1 +finishes operation \d+ \(ok\)/);
@@ -254,10 +309,12 @@ describe('the page', () => {
 
   test('is painted by whoever prints it, and reads the same', () => {
     const looks = new Set<string>();
-    const painted = timelineOf(doubleVote, 'vote-not-persisted', { paint: (look, text) => {
-      looks.add(look);
-      return `<${text}>`;
-    } });
+    const painted = timelineOf(doubleVote, 'vote-not-persisted', {
+      paint: (look, text) => {
+        looks.add(look);
+        return `<${text}>`;
+      },
+    });
     expect([...looks].sort()).toEqual(['cause', 'subject', 'time', 'violation']);
     expect(painted.join('\n').replaceAll(/[<>]/g, '')).toBe(timelineOf(doubleVote, 'vote-not-persisted').join('\n'));
   });
@@ -270,11 +327,15 @@ describe('the page', () => {
 });
 
 test('a key with line breaks and control characters starts no line of its own', () => {
-  const lines = timelineOf(scripted((world) => {
-    const cluster = world.cluster({ nodes: 1, timers: 'scripted' });
-    cluster.timeout(1);
-    cluster.propose(1, { type: 'put', key: 'k\n::error::\u001b[31m', value: '\u202e' });
-  }), undefined, { width: 300 });
+  const lines = timelineOf(
+    scripted((world) => {
+      const cluster = world.cluster({ nodes: 1, timers: 'scripted' });
+      cluster.timeout(1);
+      cluster.propose(1, { type: 'put', key: 'k\n::error::\u001b[31m', value: '\u202e' });
+    }),
+    undefined,
+    { width: 300 },
+  );
   expect(lines.join('\n').split('\n')).toHaveLength(lines.length);
   expect(lines.join('\n')).toContain('put k\\n::error::\\x1b[31m="\\u202e"');
 });

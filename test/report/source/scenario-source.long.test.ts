@@ -22,8 +22,13 @@ describeScripts(recorded);
 // after the heal.
 const KEPT = /^(?:timer\/\d+\/election|disk\/\d+\/crash|net.*\/lost$)/;
 const broken = [
-  ['vote-not-persisted', 1, 12], ['ack-before-sync', 1, 5], ['match-from-next', 1, 5], ['backoff-wrong', 1, 3],
-  ['single-no-term-commit', 1, 6], ['session-autocreate', 1, 4], ['entry-of-an-old-term', 1, 4],
+  ['vote-not-persisted', 1, 12],
+  ['ack-before-sync', 1, 5],
+  ['match-from-next', 1, 5],
+  ['backoff-wrong', 1, 3],
+  ['single-no-term-commit', 1, 6],
+  ['session-autocreate', 1, 4],
+  ['entry-of-an-old-term', 1, 4],
 ] as const;
 const calm = broken.flatMap(([mutant, first, last]) => {
   const named = raftSystem.mutants.find(({ id }) => id === mutant)?.profile;
@@ -41,7 +46,15 @@ const calm = broken.flatMap(([mutant, first, last]) => {
 test('there are calm cases to write out: in the chaos and after it, with triggers, with crashes that lose something', () => {
   expect(calm.length).toBeGreaterThan(15);
   const texts = calm.map(({ source }) => source.text).join('');
-  for (const what of ['cluster.recover(', 'triggers: [', 'decisions: {', 'world: {', 'keeps: ', 'forMs: ', 'client1.ask(']) {
+  for (const what of [
+    'cluster.recover(',
+    'triggers: [',
+    'decisions: {',
+    'world: {',
+    'keeps: ',
+    'forMs: ',
+    'client1.ask(',
+  ]) {
     expect(texts).toContain(what);
   }
 });
@@ -74,7 +87,11 @@ test('clients and an operator who do as they like are written out with their way
   const { plan } = testCase;
   const busy: Case = {
     ...testCase,
-    plan: { ...plan, faults: plan.faults.filter(({ type }) => type !== 'request'), workload: { ...plan.workload, clients: 2, operator: { pace } } },
+    plan: {
+      ...plan,
+      faults: plan.faults.filter(({ type }) => type !== 'request'),
+      workload: { ...plan.workload, clients: 2, operator: { pace } },
+    },
   };
   const [violation] = run(busy, raftSystem).violations;
   const source = violation === undefined ? null : scenarioSource(busy, raftSystem, violation, { name: 'busy' });

@@ -15,10 +15,13 @@ const recorded = await brokenRuns(['vote-not-persisted', 'torn-tail', 'two-pendi
 
 describeScripts(recorded);
 
-describe('what can\'t be written', () => {
+describe("what can't be written", () => {
   const first = recorded.find(({ mutant }) => mutant === 'vote-not-persisted');
   if (first === undefined) throw new Error('it is recorded');
-  const { case: whole, violations: [target] } = first.cluster;
+  const {
+    case: whole,
+    violations: [target],
+  } = first.cluster;
   if (target === undefined) throw new Error('something fell');
   const { plan, choices } = whole;
 
@@ -27,8 +30,11 @@ describe('what can\'t be written', () => {
     ['other luck', { ...whole, choices: { ...choices, reseed: [{ atEvent: 1, seed: 'x' }] } }, 'choices.reseed'],
     ['another system', { ...whole, plan: { ...plan, system: 'register' } }, 'plan.system is register'],
     ['gaps among the nodes', { ...whole, plan: { ...plan, nodes: [1, 2, 4] } }, 'plan.nodes are 1, 2, 4'],
-    ['more than a story', { ...whole, plan: { ...plan, faults: Array.from({ length: 1001 }, () => ({ at: 0, type: 'heal' as const })) } },
-      'it has 1001 faults'],
+    [
+      'more than a story',
+      { ...whole, plan: { ...plan, faults: Array.from({ length: 1001 }, () => ({ at: 0, type: 'heal' as const })) } },
+      'it has 1001 faults',
+    ],
     ['a run without the violation', { ...whole, plan: { ...plan, faults: [] } }, 'its run does not show the violation'],
   ])('%s is refused, with a reason', (_what, testCase, reason) => {
     const source = scenarioSource(testCase, raftSystem, target, { name: 'x' });
@@ -47,12 +53,14 @@ describe('what can\'t be written', () => {
     const found = findTarget({ ...whole, plan: unhealed }, raftSystem, 'liveness-after-heal');
     if (found === null) throw new Error('a millisecond is too short to recover');
     const source = scenarioSource(found.testCase, raftSystem, found.violation, { name: 'x' });
-    expect(reasonOf(source)).toContain('its run also shows a violation without vote-not-persisted (liveness-after-heal');
+    expect(reasonOf(source)).toContain(
+      'its run also shows a violation without vote-not-persisted (liveness-after-heal',
+    );
   });
 });
 
 describe('what a case says is data', () => {
-  const hostile = '*/ \'); throw new Error(\'out\'); // \u2028\n`${1}` " \\ \u202e';
+  const hostile = "*/ '); throw new Error('out'); // \u2028\n`${1}` \" \\ \u202e";
   const source = hostileSource();
 
   test('texts with quotes, ends of comments and line breaks stay texts, and the digest is the same', () => {
@@ -61,13 +69,15 @@ describe('what a case says is data', () => {
     expect(source.text).not.toMatch(/[\u2028\u202e]/);
     const played = playSource(source.text, 'vote-not-persisted');
     expect(played.digest).toBe(run(source.played, raftSystem).digest);
-    expect(played.clusters[0]?.case.plan.faults).toContainEqual(expect.objectContaining({ command: put(hostile, hostile) }));
+    expect(played.clusters[0]?.case.plan.faults).toContainEqual(
+      expect.objectContaining({ command: put(hostile, hostile) }),
+    );
     expect(playSource(source.text).passed).toBe(true);
   });
 
   test('a name is made fit', () => {
     const named = hostileSource('My Case: */ 7!');
-    expect(named.ok && named.text).toContain('name: \'my-case-7\',');
+    expect(named.ok && named.text).toContain("name: 'my-case-7',");
   });
 
   function hostileSource(name = 'x'): ScenarioSource {

@@ -11,19 +11,42 @@ import { spread } from '../../../src/report/svg/spread.ts';
 const EVIL = '<script>alert("x")</script> & \'y\' ]]> \u0000\u001b\ud800';
 
 const LINES: LineChart = {
-  title: 'Two lines', description: 'They rise.',
-  x: { label: 'time', unit: 'ms', scale: 'linear' }, y: { label: 'share', scale: 'linear', domain: [0, 1] },
+  title: 'Two lines',
+  description: 'They rise.',
+  x: { label: 'time', unit: 'ms', scale: 'linear' },
+  y: { label: 'share', scale: 'linear', domain: [0, 1] },
   series: [
-    { name: 'one', points: [[0, 0], [50, 0.5], [100, 1]] },
-    { name: 'other', points: [[0, 0.1], [50, 0.6], [100, 1]], step: true },
+    {
+      name: 'one',
+      points: [
+        [0, 0],
+        [50, 0.5],
+        [100, 1],
+      ],
+    },
+    {
+      name: 'other',
+      points: [
+        [0, 0.1],
+        [50, 0.6],
+        [100, 1],
+      ],
+      step: true,
+    },
   ],
 };
 
 const ALL_EVIL: readonly string[] = [
   lineChart({
-    ...LINES, title: EVIL, subtitle: EVIL, description: EVIL, notes: EVIL, x: { ...LINES.x, label: EVIL, unit: EVIL },
+    ...LINES,
+    title: EVIL,
+    subtitle: EVIL,
+    description: EVIL,
+    notes: EVIL,
+    x: { ...LINES.x, label: EVIL, unit: EVIL },
     y: { ...LINES.y, label: EVIL, format: () => EVIL },
-    series: [{ name: EVIL, points: [[1, 0.5]], pointWords: [EVIL], band: [[1, 0.2, 0.7]] }], marks: [{ axis: 'x', at: 1, label: EVIL }],
+    series: [{ name: EVIL, points: [[1, 0.5]], pointWords: [EVIL], band: [[1, 0.2, 0.7]] }],
+    marks: [{ axis: 'x', at: 1, label: EVIL }],
   }),
   barChart({ title: EVIL, description: EVIL, bars: [{ name: EVIL, value: 1, note: EVIL }], format: () => EVIL }),
 ];
@@ -55,9 +78,17 @@ describe('every chart', () => {
   });
 
   test('can be drawn of nothing, and of zeros', () => {
-    const empty = lineChart({ ...LINES, y: { label: 'y', scale: 'log' }, series: [{ name: 'none', points: [] }, { name: 'zero', points: [[0, 0]] }] });
+    const empty = lineChart({
+      ...LINES,
+      y: { label: 'y', scale: 'log' },
+      series: [
+        { name: 'none', points: [] },
+        { name: 'zero', points: [[0, 0]] },
+      ],
+    });
     const zeros = barChart({ title: 'b', description: 'd', bars: [{ name: 'zero', value: 0 }] });
-    for (const svg of [empty, zeros, barChart({ title: 'b', description: 'd', bars: [] })]) expect(svg).not.toMatch(/NaN|Infinity|undefined/);
+    for (const svg of [empty, zeros, barChart({ title: 'b', description: 'd', bars: [] })])
+      expect(svg).not.toMatch(/NaN|Infinity|undefined/);
   });
 });
 
@@ -72,8 +103,19 @@ describe('a chart of lines', () => {
 
   test('puts a value on a logarithmic axis by its ratio', () => {
     const svg = lineChart({
-      ...LINES, x: { label: 'x', scale: 'log', domain: [1, 100] },
-      series: [{ name: '', points: [[1, 0], [10, 0.5], [100, 1]], pointWords: ['', '', ''] }],
+      ...LINES,
+      x: { label: 'x', scale: 'log', domain: [1, 100] },
+      series: [
+        {
+          name: '',
+          points: [
+            [1, 0],
+            [10, 0.5],
+            [100, 1],
+          ],
+          pointWords: ['', '', ''],
+        },
+      ],
     });
     const [first, middle, last] = [...svg.matchAll(/cx="([\d.]+)"/g)].map((match) => Number(match[1]));
     expect((first ?? 0) + (last ?? 0)).toBeCloseTo(2 * (middle ?? 0), 0);
@@ -108,7 +150,8 @@ function textsOf(svg: string): readonly TextBox[] {
     const value = (name: string): string | undefined => new RegExp(`(?:^| )${name}="([^"]*)"`).exec(attributes)?.[1];
     const [x, y, size] = [Number(value('x')), Number(value('y')), Number(value('font-size') ?? 13)];
     const width = widthOf(text, size);
-    if (value('transform') !== undefined) return { text, left: x - 0.8 * size, right: x + 0.2 * size, top: y - width / 2, bottom: y + width / 2 };
+    if (value('transform') !== undefined)
+      return { text, left: x - 0.8 * size, right: x + 0.2 * size, top: y - width / 2, bottom: y + width / 2 };
     const anchor = value('text-anchor');
     const left = x - (anchor === 'end' ? width : anchor === 'middle' ? width / 2 : 0);
     return { text, left, right: left + width, top: y - 0.8 * size, bottom: y + 0.2 * size };
@@ -117,15 +160,36 @@ function textsOf(svg: string): readonly TextBox[] {
 
 describe('a chart for a phone', () => {
   const many = Array.from({ length: 6 }, (_, i) => `the line number ${i}`);
-  const narrow = { title: 'A title that is too long for one line of a phone', subtitle: 'and a subtitle that is too long for one as well', description: 'd', width: 360 };
+  const narrow = {
+    title: 'A title that is too long for one line of a phone',
+    subtitle: 'and a subtitle that is too long for one as well',
+    description: 'd',
+    width: 360,
+  };
 
   test.each([
-    ['lines', lineChart({
-      ...narrow, x: { label: 'time without a leader', unit: 'ms', scale: 'log', domain: [50, 100_000] },
-      y: { label: 'share of trials', scale: 'linear', domain: [0, 1], format: (share) => `${100 * share} %` },
-      series: many.map((name, i) => ({ name, points: [[60 + i, 0], [9000, 1]] })),
-    })],
-    ['bars', barChart({ ...narrow, bars: many.map((name, i) => ({ name, value: 100 * i, range: [90 * i, 110 * i], note: '% (10,426 of 40,730)' })) })],
+    [
+      'lines',
+      lineChart({
+        ...narrow,
+        x: { label: 'time without a leader', unit: 'ms', scale: 'log', domain: [50, 100_000] },
+        y: { label: 'share of trials', scale: 'linear', domain: [0, 1], format: (share) => `${100 * share} %` },
+        series: many.map((name, i) => ({
+          name,
+          points: [
+            [60 + i, 0],
+            [9000, 1],
+          ],
+        })),
+      }),
+    ],
+    [
+      'bars',
+      barChart({
+        ...narrow,
+        bars: many.map((name, i) => ({ name, value: 100 * i, range: [90 * i, 110 * i], note: '% (10,426 of 40,730)' })),
+      }),
+    ],
   ])('has all its %s and words inside, and none over another', (_, svg) => {
     const texts = textsOf(svg);
     for (const name of many) expect(texts.map(({ text }) => text)).toContain(name);
@@ -133,7 +197,8 @@ describe('a chart for a phone', () => {
       expect(one.left, one.text).toBeGreaterThanOrEqual(0);
       expect(one.right, one.text).toBeLessThanOrEqual(360);
       for (const other of texts.slice(i + 1)) {
-        const isOver = one.left < other.right && other.left < one.right && one.top < other.bottom && other.top < one.bottom;
+        const isOver =
+          one.left < other.right && other.left < one.right && one.top < other.bottom && other.top < one.bottom;
         expect(isOver, `${one.text} / ${other.text}`).toBe(false);
       }
     }
@@ -141,7 +206,14 @@ describe('a chart for a phone', () => {
 });
 
 test('bars are as long as their values, and say them', () => {
-  const svg = barChart({ title: 'b', description: 'd', bars: [{ name: 'one', value: 100 }, { name: 'half', value: 50, note: 'of 100', range: [40, 60] }] });
+  const svg = barChart({
+    title: 'b',
+    description: 'd',
+    bars: [
+      { name: 'one', value: 100 },
+      { name: 'half', value: 50, note: 'of 100', range: [40, 60] },
+    ],
+  });
   const widths = [...svg.matchAll(/<rect [^>]*width="([\d.]+)"[^>]*rx=/g)].map((match) => Number(match[1]));
   expect(widths).toHaveLength(2);
   expect(widths[0]).toBeCloseTo(2 * (widths[1] ?? 0), 0);
@@ -160,8 +232,11 @@ describe('labels', () => {
 });
 
 test('the dark colours set every variable that a chart uses', () => {
-  const used = new Set([lineChart({ ...LINES, marks: [{ axis: 'x', at: 1, label: 'm' }] }), ...ALL_EVIL]
-    .flatMap((svg) => [...svg.matchAll(/var\((--[\w-]+),/g)].map((match) => match[1] ?? '')));
+  const used = new Set(
+    [lineChart({ ...LINES, marks: [{ axis: 'x', at: 1, label: 'm' }] }), ...ALL_EVIL].flatMap((svg) =>
+      [...svg.matchAll(/var\((--[\w-]+),/g)].map((match) => match[1] ?? ''),
+    ),
+  );
   expect(used.size).toBeGreaterThan(5);
   for (const variable of used) expect(darkChartColours()).toContain(`${variable}: #`);
 });

@@ -54,18 +54,35 @@ test('requests and operations that no system draws into a plan are restored too'
   const faults = [
     { at: 1, type: 'request', node: 1, command, client: 90, operation: 2 },
     { at: 2, type: 'deliver', message: '1>2/appendEntries/1' },
-    { when: { point: 'leader-commits', node: 1, nth: 1, side: 'after' }, type: 'cut', from: 1, to: 'subject', afterUs: 3, forUs: 5 },
+    {
+      when: { point: 'leader-commits', node: 1, nth: 1, side: 'after' },
+      type: 'cut',
+      from: 1,
+      to: 'subject',
+      afterUs: 3,
+      forUs: 5,
+    },
   ];
-  const json = { ...base, plan: { ...base.plan, faults }, choices: { fallback: 'seeded', overrides: { 'client/1/operation/1': command } } };
+  const json = {
+    ...base,
+    plan: { ...base.plan, faults },
+    choices: { fallback: 'seeded', overrides: { 'client/1/operation/1': command } },
+  };
   const parsed = parseCase(reordered(json, sortedNames), SYSTEMS);
-  expect(parsed.ok && JSON.stringify([parsed.testCase.plan.faults, parsed.testCase.choices.overrides]))
-    .toBe(JSON.stringify([faults, json.choices.overrides]));
+  expect(parsed.ok && JSON.stringify([parsed.testCase.plan.faults, parsed.testCase.choices.overrides])).toBe(
+    JSON.stringify([faults, json.choices.overrides]),
+  );
 });
 
 test('a system that reads its settings in their order gets them as it draws them', () => {
   const anySettings: System = {
-    ...registerSystem, name: 'ordered', parseSettings: (value) => (typeof value === 'object' ? { ok: true, value } : { ok: false, problems: [] }),
-    swarm: { ...registerSystem.swarm, settings: () => ({ resendUs: 2000, forward: true, zone: 1, area: { size: 2, height: 1 } }) },
+    ...registerSystem,
+    name: 'ordered',
+    parseSettings: (value) => (typeof value === 'object' ? { ok: true, value } : { ok: false, problems: [] }),
+    swarm: {
+      ...registerSystem.swarm,
+      settings: () => ({ resendUs: 2000, forward: true, zone: 1, area: { size: 2, height: 1 } }),
+    },
   };
   const [profile] = anySettings.profiles;
   if (profile === undefined) throw new Error('a system has a profile');

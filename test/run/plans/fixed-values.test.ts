@@ -20,7 +20,10 @@ function plansWith(fixed: FixedValues): readonly Plan[] {
 test('clients that wait for a minute get enough time for their last requests', () => {
   const fixed = { workload: { timeoutUs: 60_000_000 } };
   const profile = at(raftSystem.profiles, 0);
-  const verdicts = Array.from({ length: 8 }, (_, seed) => run(drawCase(raftSystem, profile, seed, 'rule', { fixed }), raftSystem).verdict);
+  const verdicts = Array.from(
+    { length: 8 },
+    (_, seed) => run(drawCase(raftSystem, profile, seed, 'rule', { fixed }), raftSystem).verdict,
+  );
   expect(verdicts).not.toContain('violated');
 });
 
@@ -46,7 +49,9 @@ describe('drawn values adapt to', () => {
       expect(plan.settings).toMatchObject(settings);
       const { electionTimeoutMinUs, electionTimeoutMaxUs } = settingsOf(plan);
       expect(plan.phases.calmUs).toBeGreaterThanOrEqual(110 * electionTimeoutMaxUs);
-      expect(4 * (2 * plan.workload.latency.medianUs + plan.disk.sync.medianUs)).toBeLessThanOrEqual(Math.max(electionTimeoutMinUs, 12));
+      expect(4 * (2 * plan.workload.latency.medianUs + plan.disk.sync.medianUs)).toBeLessThanOrEqual(
+        Math.max(electionTimeoutMinUs, 12),
+      );
     }
   });
 
@@ -59,7 +64,10 @@ describe('drawn values adapt to', () => {
 
   test('a bound of clock drift: no clock is further off', () => {
     for (const { clocks, faults } of plansWith({ settings: { leaseReads: true, maxClockDriftPpm: 500 } })) {
-      const drifts = [...Object.values(clocks.driftPpm), ...faults.flatMap((fault) => (fault.type === 'drift' ? [fault.ppm] : []))];
+      const drifts = [
+        ...Object.values(clocks.driftPpm),
+        ...faults.flatMap((fault) => (fault.type === 'drift' ? [fault.ppm] : [])),
+      ];
       for (const ppm of drifts) expect(Math.abs(ppm)).toBeLessThanOrEqual(500);
     }
   });
@@ -79,18 +87,24 @@ test('a system that adapts nothing draws settings until they go with the fixed o
   const { swarm } = registerSystem;
   const picky = {
     ...registerSystem,
-    parseSettings: (value: unknown) => (JSON.stringify(value).includes('"forward":false') ? registerSystem.parseSettings(value) : registerSystem.parseSettings(null)),
+    parseSettings: (value: unknown) =>
+      JSON.stringify(value).includes('"forward":false')
+        ? registerSystem.parseSettings(value)
+        : registerSystem.parseSettings(null),
     swarm: { ...swarm },
   };
   for (const seed of SEEDS) {
-    expect(drawPlan(picky, at(picky.profiles, 0), seed, { fixed: { settings: { resendUs: 70_000 } } }).settings).toEqual({ forward: false, resendUs: 70_000 });
+    expect(
+      drawPlan(picky, at(picky.profiles, 0), seed, { fixed: { settings: { resendUs: 70_000 } } }).settings,
+    ).toEqual({ forward: false, resendUs: 70_000 });
   }
 });
 
 test('a contradiction is a problem with a path, not a wasted seed', () => {
   const fixed = { settings: { heartbeatUs: 20, electionTimeoutMinUs: 10 } };
   expect(drawFixedPlan(raftSystem, at(raftSystem.profiles, 0), 1, { fixed })).toMatchObject({
-    ok: false, problems: [{ path: 'plan.settings.heartbeatUs', value: 20 }],
+    ok: false,
+    problems: [{ path: 'plan.settings.heartbeatUs', value: 20 }],
   });
 });
 
@@ -98,8 +112,16 @@ test('runs with short and with long timeouts pass, with deadlines that fit', () 
   const profile = at(raftSystem.profiles, 0);
   for (const electionTimeoutMinUs of [5_000, 10_000_000]) {
     for (const seed of SEEDS) {
-      const outcome = run(drawCase(raftSystem, profile, seed, 'end', { fixed: { settings: { electionTimeoutMinUs } } }), raftSystem);
-      expect([electionTimeoutMinUs, seed, outcome.verdict, outcome.violations]).toEqual([electionTimeoutMinUs, seed, 'passed', []]);
+      const outcome = run(
+        drawCase(raftSystem, profile, seed, 'end', { fixed: { settings: { electionTimeoutMinUs } } }),
+        raftSystem,
+      );
+      expect([electionTimeoutMinUs, seed, outcome.verdict, outcome.violations]).toEqual([
+        electionTimeoutMinUs,
+        seed,
+        'passed',
+        [],
+      ]);
     }
   }
 });

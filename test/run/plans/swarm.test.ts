@@ -50,7 +50,8 @@ const operated: System = {
   checkPlan(plan, settings): readonly Problem[] {
     asked.push(['checkPlan', plan.nodes, settings]);
     return JSON.stringify(plan.workload.mix) === '{"writePpm":7}' && plan.workload.operator !== undefined
-      ? [{ path: 'plan.workload.mix.writePpm', problem: 'must not be 7 where there is an operator', value: 7 }] : [];
+      ? [{ path: 'plan.workload.mix.writePpm', problem: 'must not be 7 where there is an operator', value: 7 }]
+      : [];
   },
   swarm: {
     ...swarm,
@@ -80,7 +81,9 @@ describe('a system that asks for more', () => {
     const nodes = [1, 2, 3, 4, 5, 6];
     expect(plan.nodes).toEqual(nodes);
     expect(asked).toEqual([
-      ['settings', nodes, 3], ['mix', nodes, 3, plan.settings], ['checkPlan', nodes, plan.settings],
+      ['settings', nodes, 3],
+      ['mix', nodes, 3, plan.settings],
+      ['checkPlan', nodes, plan.settings],
     ]);
   });
 
@@ -88,7 +91,8 @@ describe('a system that asks for more', () => {
     const plans = SEEDS.map((seed) => drawn(operated, seed).plan);
     for (const plan of plans) expect(plan.workload.operator).toBeDefined();
     const struck = plans.filter(({ faults, nodes }) =>
-      faults.some((fault) => 'node' in fault && fault.node === nodes.length));
+      faults.some((fault) => 'node' in fault && fault.node === nodes.length),
+    );
     expect(struck.length).toBeGreaterThan(5);
   });
 
@@ -108,11 +112,19 @@ describe('a system that asks for more', () => {
       const bootedLater: number[] = [];
       const number = testCase.plan.workload.clients + 1;
       let changed = 0;
-      const { verdict, violations } = run(testCase, operated, [() => ({
-        retired: (node) => { retired.push(node); },
-        booted: (node) => { if (retired.includes(node)) bootedLater.push(node); },
-        returned: (client, _operation, { type }) => { if (client === number && type === 'ok') changed++; },
-      })]);
+      const { verdict, violations } = run(testCase, operated, [
+        () => ({
+          retired: (node) => {
+            retired.push(node);
+          },
+          booted: (node) => {
+            if (retired.includes(node)) bootedLater.push(node);
+          },
+          returned: (client, _operation, { type }) => {
+            if (client === number && type === 'ok') changed++;
+          },
+        }),
+      ]);
       expect([seed, verdict, violations]).toEqual([seed, 'passed', []]);
       expect(changed).toBeGreaterThan(1);
       expect(retired).toEqual([testCase.plan.nodes.length]);
@@ -127,7 +139,9 @@ describe('a system that asks for more', () => {
     drive(simulator, protocol, Infinity, () => false);
     const number = testCase.plan.workload.clients + 1;
     expect(table.get(`client/${number}/operation/1`)).toEqual({ change: expect.any(Number) as number });
-    const parsed = parseCase(edited(formatCase(testCase), { 'choices.overrides': Object.fromEntries(table) }), [operated]);
+    const parsed = parseCase(edited(formatCase(testCase), { 'choices.overrides': Object.fromEntries(table) }), [
+      operated,
+    ]);
     expect(parsed).toMatchObject({ ok: true });
     if (parsed.ok) expect(run(parsed.testCase, operated).digest).toBe(run(testCase, operated).digest);
   });
@@ -137,7 +151,8 @@ describe('a system that asks for more', () => {
     const { clients } = testCase.plan.workload;
     const id = `client/${clients + 2}/pace/1`;
     expect(parseCase(edited(formatCase(testCase), { 'choices.overrides': { [id]: 1 } }), [operated])).toMatchObject({
-      ok: false, problems: [{ problem: `names client ${clients + 2}, but this case has only clients up to ${clients + 1}` }],
+      ok: false,
+      problems: [{ problem: `names client ${clients + 2}, but this case has only clients up to ${clients + 1}` }],
     });
   });
 

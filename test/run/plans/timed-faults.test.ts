@@ -15,8 +15,13 @@ type Struck = FaultAction & { readonly atUs: Micros; readonly node?: Target };
 
 function drawn(seed: number, size: number, ...kinds: readonly FaultKind[]): readonly Fault[] {
   const nodes = Array.from({ length: size }, (_, i) => i + 1);
-  return drawTimedFaults((what) => new Stream(`test/${seed}/${what}`),
-    { nodes, timers: ['bell'], kinds: new Set(kinds), reactionUs: REACTION_US, chaosUs: CHAOS_US });
+  return drawTimedFaults((what) => new Stream(`test/${seed}/${what}`), {
+    nodes,
+    timers: ['bell'],
+    kinds: new Set(kinds),
+    reactionUs: REACTION_US,
+    chaosUs: CHAOS_US,
+  });
 }
 
 function struck(seed: number, size: number, kind: FaultKind): readonly Struck[] {
@@ -24,9 +29,15 @@ function struck(seed: number, size: number, kind: FaultKind): readonly Struck[] 
 }
 
 const TYPES: readonly (readonly [FaultKind, readonly FaultAction['type'][]])[] = [
-  ['stalled-disk', ['stallDisk']], ['full-disk', ['fullDisk']], ['sync-error', ['syncError']], ['rolling-restart', ['crash']],
-  ['swizzle-clog', ['clogNode']], ['bit-rot', ['bitRot', 'crash']], ['lying-sync', ['crash', 'lyingSync']],
-  ['lost-disk', ['loseDisk']], ['silent-corruption', ['crash', 'silentCorruption']],
+  ['stalled-disk', ['stallDisk']],
+  ['full-disk', ['fullDisk']],
+  ['sync-error', ['syncError']],
+  ['rolling-restart', ['crash']],
+  ['swizzle-clog', ['clogNode']],
+  ['bit-rot', ['bitRot', 'crash']],
+  ['lying-sync', ['crash', 'lyingSync']],
+  ['lost-disk', ['loseDisk']],
+  ['silent-corruption', ['crash', 'silentCorruption']],
 ];
 
 describe.each(TYPES)('%s', (kind, types) => {
@@ -79,18 +90,31 @@ test('a rolling restart takes each node down once, one after the other, and neve
 
 test('a swizzle clogs some nodes one after the other, and sets them free one after the other in orders of its own', () => {
   const differ = SEEDS.map((seed) => {
-    const clogs = series(seed, 5, 'swizzle-clog').filter(({ node }, i, all) => all.findIndex((each) => each.node === node) === i);
+    const clogs = series(seed, 5, 'swizzle-clog').filter(
+      ({ node }, i, all) => all.findIndex((each) => each.node === node) === i,
+    );
     const ends = clogs.map((clog) => clog.atUs + (clog.type === 'clogNode' ? clog.forUs : 0));
     const lastUs = Math.max(...clogs.map(({ atUs }) => atUs));
-    return { size: clogs.length, ends: new Set(ends).size, early: ends.some((endUs) => endUs < lastUs),
-      sameOrder: ends.every((endUs, i) => i === 0 || endUs > (ends[i - 1] ?? 0)) };
+    return {
+      size: clogs.length,
+      ends: new Set(ends).size,
+      early: ends.some((endUs) => endUs < lastUs),
+      sameOrder: ends.every((endUs, i) => i === 0 || endUs > (ends[i - 1] ?? 0)),
+    };
   }).filter(({ size }) => size >= 3);
   expect(differ.length).toBeGreaterThan(100);
   expect(differ.filter(({ sameOrder }) => !sameOrder).length).toBeGreaterThan(differ.length / 2);
 });
 
 test('bit rot strikes no more nodes than a cluster of some spares can miss, each of which restarts soon', () => {
-  for (const [size, most] of [[3, 1], [4, 1], [5, 1], [6, 1], [7, 2], [15, 4]] as const) {
+  for (const [size, most] of [
+    [3, 1],
+    [4, 1],
+    [5, 1],
+    [6, 1],
+    [7, 2],
+    [15, 4],
+  ] as const) {
     const counts = SEEDS.map((seed) => {
       const faults = struck(seed, size, 'bit-rot');
       const rotten = faults.filter(({ type }) => type === 'bitRot');

@@ -25,24 +25,37 @@ function write(writer: RequestWriter, values: readonly Value[]): void {
 test('what is written is read again, also when memory has to grow and is used again', () => {
   const writer = new RequestWriter();
   const reader = new AnswerReader();
-  fc.assert(fc.property(fc.array(value), (values) => {
-    writer.begin(7, 42);
-    write(writer, values);
-    reader.begin(Buffer.from(writer.bytes), writer.length);
-    expect([reader.u8(), reader.u32()]).toEqual([7, 42]);
-    for (const each of values) expect(reader[each.type]()).toEqual(each.value);
-    expect(reader.isAtEnd).toBe(true);
-  }), { seed: 1 });
+  fc.assert(
+    fc.property(fc.array(value), (values) => {
+      writer.begin(7, 42);
+      write(writer, values);
+      reader.begin(Buffer.from(writer.bytes), writer.length);
+      expect([reader.u8(), reader.u32()]).toEqual([7, 42]);
+      for (const each of values) expect(reader[each.type]()).toEqual(each.value);
+      expect(reader.isAtEnd).toBe(true);
+    }),
+    { seed: 1 },
+  );
 });
 
 test('an answer that is cut off anywhere is refused', () => {
   const writer = new RequestWriter();
   writer.begin(1, 2);
-  write(writer, [{ type: 'u64', value: 3 }, { type: 'ascii', value: 'text' }, { type: 'data', value: new Uint8Array([1, 2]) }]);
+  write(writer, [
+    { type: 'u64', value: 3 },
+    { type: 'ascii', value: 'text' },
+    { type: 'data', value: new Uint8Array([1, 2]) },
+  ]);
   for (let length = 0; length < writer.length; length++) {
     const reader = new AnswerReader();
     reader.begin(Buffer.from(writer.bytes), length);
-    expect(() => { reader.u8(); reader.u32(); reader.u64(); reader.ascii(); reader.data(); }).toThrow(WireError);
+    expect(() => {
+      reader.u8();
+      reader.u32();
+      reader.u64();
+      reader.ascii();
+      reader.data();
+    }).toThrow(WireError);
   }
 });
 

@@ -1,6 +1,19 @@
 import {
-  closeSync, constants, fstatSync, ftruncateSync, mkdirSync, mkdtempSync, openSync, readdirSync, readSync,
-  renameSync, rmdirSync, rmSync, statSync, unlinkSync, writeSync,
+  closeSync,
+  constants,
+  fstatSync,
+  ftruncateSync,
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  readdirSync,
+  readSync,
+  renameSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+  unlinkSync,
+  writeSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -20,7 +33,8 @@ type Operation =
   | { readonly type: 'rename'; readonly path: string; readonly to: string };
 
 /** These never lead above the root. */
-const path = fc.array(fc.constantFrom('a', 'a', 'b', 'b', 'c', '.', '..', ''), { minLength: 1, maxLength: 4 })
+const path = fc
+  .array(fc.constantFrom('a', 'a', 'b', 'b', 'c', '.', '..', ''), { minLength: 1, maxLength: 4 })
   .filter((names) => {
     let depth = 0;
     return names.every((name) => (depth += name === '..' ? -1 : name === '' || name === '.' ? 0 : 1) >= 0);
@@ -29,16 +43,22 @@ const path = fc.array(fc.constantFrom('a', 'a', 'b', 'b', 'c', '.', '..', ''), {
 /** What a program can create, remove or rename. */
 const namedPath = path.filter((text) => /[abc]\/*$/.test(text));
 const filePath = namedPath.filter((text) => !text.endsWith('/'));
-const flags = fc.record({
-  read: fc.boolean(), write: fc.boolean(), append: fc.boolean(),
-  create: fc.boolean(), exclusive: fc.boolean(), truncate: fc.boolean(),
-}).map((drawn): OpenFlags => ({
-  ...drawn,
-  // POSIX does not define the other combinations.
-  read: drawn.read || !drawn.write,
-  exclusive: drawn.exclusive && drawn.create,
-  truncate: drawn.truncate && drawn.write,
-}));
+const flags = fc
+  .record({
+    read: fc.boolean(),
+    write: fc.boolean(),
+    append: fc.boolean(),
+    create: fc.boolean(),
+    exclusive: fc.boolean(),
+    truncate: fc.boolean(),
+  })
+  .map((drawn): OpenFlags => ({
+    ...drawn,
+    // POSIX does not define the other combinations.
+    read: drawn.read || !drawn.write,
+    exclusive: drawn.exclusive && drawn.create,
+    truncate: drawn.truncate && drawn.write,
+  }));
 const file = fc.nat(5);
 const position = fc.option(fc.nat(200));
 const bytes = fc.uint8Array({ maxLength: 100 });
@@ -46,7 +66,15 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
   { weight: 4, arbitrary: fc.record({ type: fc.constant('open' as const), path: filePath, flags }) },
   fc.record({ type: fc.constant('open' as const), path, flags: fc.constant({ read: true, write: false }) }),
   { weight: 4, arbitrary: fc.record({ type: fc.constant('write' as const), file, bytes, position }) },
-  { weight: 2, arbitrary: fc.record({ type: fc.constant('read' as const), file, length: fc.integer({ min: 1, max: 300 }), position }) },
+  {
+    weight: 2,
+    arbitrary: fc.record({
+      type: fc.constant('read' as const),
+      file,
+      length: fc.integer({ min: 1, max: 300 }),
+      position,
+    }),
+  },
   fc.record({ type: fc.constantFrom('close' as const, 'stat of' as const), file }),
   fc.record({ type: fc.constant('truncate' as const), file, size: fc.nat(200) }),
   fc.record({ type: fc.constantFrom('stat' as const, 'list' as const), path }),
@@ -63,7 +91,8 @@ describe('files in memory', () => {
   });
 
   test.prop([operations, operations, fc.nat()], { numRuns: 500 })(
-    'are the same after a restart with all records, and can continue after any of them', (before, after, drawn) => {
+    'are the same after a restart with all records, and can continue after any of them',
+    (before, after, drawn) => {
       const original = new MemoryFiles([]);
       const records = run(original, before);
       expect(described(new MemoryFiles(records))).toEqual(described(original));
@@ -72,13 +101,17 @@ describe('files in memory', () => {
       const restarted = new MemoryFiles(durable);
       const later = run(restarted, after);
       expect(described(new MemoryFiles([...durable, ...later]))).toEqual(described(restarted));
-    });
+    },
+  );
 
-  test.prop([operations, fc.infiniteStream(fc.boolean())])('can restart without some of the writes', (steps, isDurable) => {
-    const records = run(new MemoryFiles([]), steps);
-    const durable = records.filter(({ type }) => (type !== 'write' && type !== 'truncate') || isDurable.next().value);
-    expect(() => new MemoryFiles(durable)).not.toThrow();
-  });
+  test.prop([operations, fc.infiniteStream(fc.boolean())])(
+    'can restart without some of the writes',
+    (steps, isDurable) => {
+      const records = run(new MemoryFiles([]), steps);
+      const durable = records.filter(({ type }) => (type !== 'write' && type !== 'truncate') || isDurable.next().value);
+      expect(() => new MemoryFiles(durable)).not.toThrow();
+    },
+  );
 
   test('stay usable after they were removed, until they are closed', () => {
     const files = new MemoryFiles([]);
@@ -156,24 +189,42 @@ function run(files: MemoryFiles, steps: readonly Operation[]): readonly FileReco
 
 /** Returns the result, or the code of the error. */
 function perform(files: Files, step: Operation, opened: number[]): unknown {
-  const descriptor = 'file' in step ? opened[step.file] ?? 1000 : 1000;
+  const descriptor = 'file' in step ? (opened[step.file] ?? 1000) : 1000;
   try {
     switch (step.type) {
-      case 'open': return opened.push(files.open(step.path, step.flags));
-      case 'close': files.close(descriptor); return null;
-      case 'stat of': return { ...files.statOf(descriptor), inode: 0 };
+      case 'open':
+        return opened.push(files.open(step.path, step.flags));
+      case 'close':
+        files.close(descriptor);
+        return null;
+      case 'stat of':
+        return { ...files.statOf(descriptor), inode: 0 };
       case 'read': {
         const target = new Uint8Array(step.length);
         return [files.read(descriptor, target, step.position), target];
       }
-      case 'write': files.write(descriptor, step.bytes, step.position); return null;
-      case 'truncate': files.truncate(descriptor, step.size); return null;
-      case 'stat': return { ...files.stat(step.path), inode: 0 };
-      case 'list': return files.list(step.path);
-      case 'make folder': files.makeFolder(step.path); return null;
-      case 'remove file': files.remove(step.path, 'file'); return null;
-      case 'remove folder': files.remove(step.path, 'folder'); return null;
-      case 'rename': files.rename(step.path, step.to); return null;
+      case 'write':
+        files.write(descriptor, step.bytes, step.position);
+        return null;
+      case 'truncate':
+        files.truncate(descriptor, step.size);
+        return null;
+      case 'stat':
+        return { ...files.stat(step.path), inode: 0 };
+      case 'list':
+        return files.list(step.path);
+      case 'make folder':
+        files.makeFolder(step.path);
+        return null;
+      case 'remove file':
+        files.remove(step.path, 'file');
+        return null;
+      case 'remove folder':
+        files.remove(step.path, 'folder');
+        return null;
+      case 'rename':
+        files.rename(step.path, step.to);
+        return null;
     }
   } catch (error) {
     if (error instanceof Error && 'code' in error) return error.code;
@@ -215,9 +266,14 @@ class DiskFiles implements Files {
 
   open(name: string, { read, write, append, create, exclusive, truncate }: OpenFlags): number {
     const mode = read && write ? constants.O_RDWR : write ? constants.O_WRONLY : constants.O_RDONLY;
-    const descriptor = openSync(this.#root + name, mode | (append === true ? constants.O_APPEND : 0)
-      | (create === true ? constants.O_CREAT : 0) | (exclusive === true ? constants.O_EXCL : 0)
-      | (truncate === true ? constants.O_TRUNC : 0));
+    const descriptor = openSync(
+      this.#root + name,
+      mode |
+        (append === true ? constants.O_APPEND : 0) |
+        (create === true ? constants.O_CREAT : 0) |
+        (exclusive === true ? constants.O_EXCL : 0) |
+        (truncate === true ? constants.O_TRUNC : 0),
+    );
     this.#opened.add(descriptor);
     return descriptor;
   }

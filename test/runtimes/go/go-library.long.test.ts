@@ -13,7 +13,10 @@ const chromium = findChromium();
 function built(mistake = 'none'): string | null {
   const source = folder();
   copyFileSync(join(import.meta.dirname, 'fixtures', 'ticking.go'), join(source, 'main.go'));
-  writeFileSync(join(source, 'go.mod'), `module ticking\n\ngo 1.21\n\nrequire whitewater v0.0.0\n\nreplace whitewater => ${join(root, 'sdk/go')}\n`);
+  writeFileSync(
+    join(source, 'go.mod'),
+    `module ticking\n\ngo 1.21\n\nrequire whitewater v0.0.0\n\nreplace whitewater => ${join(root, 'sdk/go')}\n`,
+  );
   const words = ['build', '-ldflags', `-X 'main.mistake=${mistake}'`, '-o', 'ticking.wasm', '.'];
   const { status } = spawnSync('go', words, { cwd: source, env: { ...process.env, GOOS: 'js', GOARCH: 'wasm' } });
   return status === 0 ? join(source, 'ticking.wasm') : null;
@@ -25,7 +28,11 @@ if (intact === null) console.warn('There is no Go compiler, so the tests that bu
 describe.runIf(intact !== null)('with the Go compiler,', () => {
   test('the timers of a library run on virtual time, and its runs are deterministic', async () => {
     const { replay } = await whitewater('replay', '--system', intact ?? '', '--seed', '0', '--verify', '--json');
-    expect(replay).toMatchObject({ system: 'ticking', deterministic: true, violation: { checker: 'stands-for-election' } });
+    expect(replay).toMatchObject({
+      system: 'ticking',
+      deterministic: true,
+      violation: { checker: 'stands-for-election' },
+    });
     expect(replay.events).toBeGreaterThan(100);
   });
 
@@ -46,13 +53,18 @@ describe.runIf(intact !== null)('with the Go compiler,', () => {
     ['exits', 'its program ended with exit code 7: no more work'],
   ])('a library that %s has a violation that names the event', async (mistake, reason) => {
     const { code, replay } = await spawned('replay', '--system', built(mistake) ?? '', '--seed', '0', '--json');
-    expect({ code, ...replay.violation }).toMatchObject({ code: 1, signature: 'no-exception/node-threw[LibraryFailure]' });
+    expect({ code, ...replay.violation }).toMatchObject({
+      code: 1,
+      signature: 'no-exception/node-threw[LibraryFailure]',
+    });
     expect(replay.violation?.message).toContain(`threw LibraryFailure: ticking, event wake: ${reason}`);
   });
 
   test('a program that is no library is refused', async () => {
     const { code, stderr } = await whitewater('replay', '--system', built('never serves') ?? '', '--seed', '0');
     expect(code).toBe(2);
-    expect(stderr).toContain("the library can't be used: its program ended with exit code 0: does its function main call whitewater.Serve?");
+    expect(stderr).toContain(
+      "the library can't be used: its program ended with exit code 0: does its function main call whitewater.Serve?",
+    );
   });
 });

@@ -13,7 +13,9 @@ import { completed, runFor, TestMachine } from '../virtual-machine.ts';
 function built(name: string, target: Readonly<Record<string, string>> = { GOOS: 'js', GOARCH: 'wasm' }): string | null {
   const file = join(folder(), `${name}.wasm`);
   const environment = { ...process.env, ...target };
-  const { status } = spawnSync('go', ['build', '-o', file, join(import.meta.dirname, 'fixtures', `${name}.go`)], { env: environment });
+  const { status } = spawnSync('go', ['build', '-o', file, join(import.meta.dirname, 'fixtures', `${name}.go`)], {
+    env: environment,
+  });
   return status === 0 ? file : null;
 }
 
@@ -24,15 +26,27 @@ const encoder = new TextEncoder();
 
 describe.runIf(everythingFile !== null)('with the Go compiler,', () => {
   const everything = loadGoProgram(readFileSync(everythingFile ?? ''));
-  const run = (part: string, seed = 1) => completed(everything, new TestMachine({ seed, args: [part, 'more'], environment: { COLOR: 'red' } }));
+  const run = (part: string, seed = 1) =>
+    completed(everything, new TestMachine({ seed, args: [part, 'more'], environment: { COLOR: 'red' } }));
 
   test('a program sees the arguments, the environment and the time of its machine, and logs to the error output', () => {
-    expect(run('words')).toEqual({ exitCode: 0, output: '[words more] red 2023-11-14T22:13:20Z\n', errors: 'to the error output\n' });
+    expect(run('words')).toEqual({
+      exitCode: 0,
+      output: '[words more] red 2023-11-14T22:13:20Z\n',
+      errors: 'to the error output\n',
+    });
   });
 
   test('sleeps, tickers, timers and deadlines take virtual time', () => {
     expect(run('sleepers').output.split('\n')).toEqual([
-      'slept 10 10ms', 'slept 20 20ms', 'slept 30 30ms', 'tick 1s', 'tick 2s', 'tick 3s', 'context deadline exceeded fired 33s', '',
+      'slept 10 10ms',
+      'slept 20 20ms',
+      'slept 30 30ms',
+      'tick 1s',
+      'tick 2s',
+      'tick 3s',
+      'context deadline exceeded fired 33s',
+      '',
     ]);
   });
 
@@ -76,26 +90,42 @@ describe.runIf(everythingFile !== null)('with the Go compiler,', () => {
   });
 
   test.each([
-    ['changed', everything], ['not changed', goProgram(new WebAssembly.Module(readFileSync(everythingFile ?? '')))],
+    ['changed', everything],
+    ['not changed', goProgram(new WebAssembly.Module(readFileSync(everythingFile ?? '')))],
   ])('files can be written, synced, renamed, listed and removed by a module that was %s', (_, program) => {
-    expect(completed(program, new TestMachine({ args: ['files'] }))).toEqual({ exitCode: 0, errors: '', output: [
-      'Wor|hello Wor|9 false a', 'b false c false logs true cd true stat /data/b: No such file or directory', 'true <nil>', '/data 1', '',
-    ].join('\n') });
+    expect(completed(program, new TestMachine({ args: ['files'] }))).toEqual({
+      exitCode: 0,
+      errors: '',
+      output: [
+        'Wor|hello Wor|9 false a',
+        'b false c false logs true cd true stat /data/b: No such file or directory',
+        'true <nil>',
+        '/data 1',
+        '',
+      ].join('\n'),
+    });
   });
 
-  test.runIf(process.platform === 'linux')('random operations on files have the same results as on this machine', () => {
-    const native = built('filework', {}) ?? '';
-    const program = loadGoProgram(readFileSync(built('filework') ?? ''));
-    for (let seed = 1; seed <= 10; seed++) {
-      const { output } = completed(program, new TestMachine({ args: ['/', String(seed)] }));
-      expect(output, `seed ${seed}`).toBe(execFileSync(native, [folder(), String(seed)], { encoding: 'utf8' }));
-    }
-  });
+  test.runIf(process.platform === 'linux')(
+    'random operations on files have the same results as on this machine',
+    () => {
+      const native = built('filework', {}) ?? '';
+      const program = loadGoProgram(readFileSync(built('filework') ?? ''));
+      for (let seed = 1; seed <= 10; seed++) {
+        const { output } = completed(program, new TestMachine({ args: ['/', String(seed)] }));
+        expect(output, `seed ${seed}`).toBe(execFileSync(native, [folder(), String(seed)], { encoding: 'utf8' }));
+      }
+    },
+  );
 
   test('a sync lasts until the machine says so, and other goroutines continue', () => {
     const machine = new TestMachine({ args: ['files'] });
     const process = everything.start(machine);
-    expect({ syncs: machine.syncs.length, exitCode: process.exitCode, output: machine.printed[1] }).toEqual({ syncs: 1, exitCode: null, output: '' });
+    expect({ syncs: machine.syncs.length, exitCode: process.exitCode, output: machine.printed[1] }).toEqual({
+      syncs: 1,
+      exitCode: null,
+      output: '',
+    });
     machine.syncs.pop()?.();
     expect(machine.syncs).toHaveLength(1);
     machine.syncs.pop()?.();
@@ -105,7 +135,9 @@ describe.runIf(everythingFile !== null)('with the Go compiler,', () => {
   test('calls of the network fail with an error that the program can handle', () => {
     const { exitCode, output } = run('network');
     expect(exitCode).toBe(0);
-    expect(output).toMatch(/^dial tcp 192\.0\.2\.1:80: .*\nGet "http:\/\/node\.invalid\/": dial tcp: lookup node\.invalid.*\n$/);
+    expect(output).toMatch(
+      /^dial tcp 192\.0\.2\.1:80: .*\nGet "http:\/\/node\.invalid\/": dial tcp: lookup node\.invalid.*\n$/,
+    );
   });
 
   test.each([
@@ -130,7 +162,9 @@ describe.runIf(everythingFile !== null)('with the Go compiler,', () => {
 
   test('a machine can end a process with an exception, and others continue', () => {
     const machine = new TestMachine({ args: ['words'] });
-    machine.print = () => { throw new Error('the machine has crashed'); };
+    machine.print = () => {
+      throw new Error('the machine has crashed');
+    };
     expect(() => everything.start(machine)).toThrow('the machine has crashed');
     expect(run('exit').exitCode).toBe(7);
   });
@@ -148,7 +182,12 @@ describe.runIf(everythingFile !== null)('with the Go compiler,', () => {
     ask({ type: 'slow', msg_id: 3, message: 20 });
     ask({ type: 'broadcast', msg_id: 4, message: 7 });
     runFor(process, machine, 100);
-    expect(machine.printed[1].trim().split('\n').map((line): unknown => JSON.parse(line))).toMatchObject([
+    expect(
+      machine.printed[1]
+        .trim()
+        .split('\n')
+        .map((line): unknown => JSON.parse(line)),
+    ).toMatchObject([
       { dest: 'c1', body: { type: 'init_ok', in_reply_to: 1 } },
       { dest: 'n2', body: { type: 'broadcast', message: 7 } },
       { dest: 'c1', body: { type: 'broadcast_ok', in_reply_to: 4 } },
@@ -172,7 +211,9 @@ describe.runIf(everythingFile !== null)('with the Go compiler,', () => {
 
   test('a program waits for input at any depth, also in a module that was not changed', () => {
     const file = readFileSync(built('stacks') ?? '');
-    const outputs = [loadGoProgram(file), goProgram(new WebAssembly.Module(file))].map((program) => outputOfStacks(program));
+    const outputs = [loadGoProgram(file), goProgram(new WebAssembly.Module(file))].map((program) =>
+      outputOfStacks(program),
+    );
     expect(outputs).toEqual(['1000 6900\n', '1000 6900\n']);
   });
 });

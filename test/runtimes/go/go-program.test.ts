@@ -8,8 +8,16 @@ import { ProgramLoadError } from '../../../src/runtimes/program.ts';
 import { wasmModule } from '../../support/wasm-module.ts';
 
 test.each([
-  ['for WASI', wasmModule({ imports: [['wasi_snapshot_preview1', 'fd_write', 'call']] }), 'it was built for WASI (GOOS=wasip1 or another compiler), and not for JavaScript'],
-  ['with TinyGo', wasmModule({ imports: [['gojs', 'runtime.ticks', 'pair']] }), 'it was built with TinyGo, and not with the ordinary Go compiler'],
+  [
+    'for WASI',
+    wasmModule({ imports: [['wasi_snapshot_preview1', 'fd_write', 'call']] }),
+    'it was built for WASI (GOOS=wasip1 or another compiler), and not for JavaScript',
+  ],
+  [
+    'with TinyGo',
+    wasmModule({ imports: [['gojs', 'runtime.ticks', 'pair']] }),
+    'it was built with TinyGo, and not with the ordinary Go compiler',
+  ],
   ['from another language', wasmModule(), 'it is a WebAssembly module, but no Go program'],
   ['for Linux', Uint8Array.of(0x7f, 0x45, 0x4c, 0x46, 2, 1, 1, 0), 'it is no valid WebAssembly module ('],
   ['with nothing in it', new Uint8Array(), 'it is no valid WebAssembly module ('],
@@ -23,11 +31,14 @@ test.each([
 test('a damaged module is refused, and never an endless loop or another error', () => {
   const intact = wasmModule({ imports: [['gojs', 'runtime.wasmWrite', 'pair']] });
   const edits = fc.array(fc.tuple(fc.nat(intact.length - 1), fc.nat(255)), { minLength: 1, maxLength: 8 });
-  fc.assert(fc.property(edits, fc.nat(intact.length), (changes, length) => {
-    const file = intact.slice(0, length);
-    for (const [at, byte] of changes) if (at < length) file[at] = byte;
-    expect(() => loadGoProgram(file)).toThrow(ProgramLoadError);
-  }), { seed: 1, numRuns: 500 });
+  fc.assert(
+    fc.property(edits, fc.nat(intact.length), (changes, length) => {
+      const file = intact.slice(0, length);
+      for (const [at, byte] of changes) if (at < length) file[at] = byte;
+      expect(() => loadGoProgram(file)).toThrow(ProgramLoadError);
+    }),
+    { seed: 1, numRuns: 500 },
+  );
 });
 
 test('a module without the names of its functions is not changed', () => {

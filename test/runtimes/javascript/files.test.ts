@@ -4,7 +4,8 @@ import { loaded, printed } from '../../support/javascript-program.ts';
 import { TestMachine } from '../../support/virtual-machine.ts';
 
 it('a program writes and reads files in each of the three forms', async () => {
-  expect(await printed(`
+  expect(
+    await printed(`
     import fs from 'node:fs';
     import { appendFile, open, readFile, rename } from 'node:fs/promises';
     fs.mkdirSync('data/log', { recursive: true });
@@ -19,18 +20,25 @@ it('a program writes and reads files in each of the three forms', async () => {
     fs.readFile('data/b', 'utf8', (error, text) => {
       console.log(error, JSON.stringify(text));
       fs.readFile('missing', (failure) => console.log(failure.code, failure.message));
-    });`)).toEqual(["4 [ 'b', 'log' ] false 14", 'null "ONE\\ntwo\\nthree\\n"', "ENOENT ENOENT: no such file or directory, open 'missing'"]);
+    });`),
+  ).toEqual([
+    "4 [ 'b', 'log' ] false 14",
+    'null "ONE\\ntwo\\nthree\\n"',
+    "ENOENT ENOENT: no such file or directory, open 'missing'",
+  ]);
 });
 
 it('streams write files, and readline reads them', async () => {
-  expect(await printed(`
+  expect(
+    await printed(`
     import fs from 'node:fs';
     import readline from 'node:readline';
     const log = fs.createWriteStream('log', { flags: 'a' });
     log.write('one\\n');
     log.end('two\\n', async () => {
       for await (const line of readline.createInterface({ input: fs.createReadStream('log') })) console.log(line);
-    });`)).toEqual(['one', 'two']);
+    });`),
+  ).toEqual(['one', 'two']);
 });
 
 it('`fsyncSync` waits for the disk, and `fsync` continues when the machine says so', async () => {
@@ -67,8 +75,10 @@ it('a restarted process finds the files of its machine', async () => {
 });
 
 it('a program can write to folders that exist on its own computer', async () => {
-  expect(await printed(`
+  expect(
+    await printed(`
     import fs from 'node:fs';
     fs.appendFileSync('/tmp/log/node.txt', 'x');
-    console.log(fs.readFileSync('/tmp/log/node.txt', 'utf8'));`)).toEqual(['x']);
+    console.log(fs.readFileSync('/tmp/log/node.txt', 'utf8'));`),
+  ).toEqual(['x']);
 });

@@ -65,7 +65,9 @@ const READERS = {
 describe('a program reads its standard input', () => {
   for (const [name, source] of Object.entries(READERS)) {
     it(`by ${name}`, async () => {
-      expect(await printed(source, ['one', 'zwölf €'], source.includes('require(') ? 'program.cjs' : 'program.mjs')).toEqual(['got one', 'got zwölf €', 'over']);
+      expect(
+        await printed(source, ['one', 'zwölf €'], source.includes('require(') ? 'program.cjs' : 'program.mjs'),
+      ).toEqual(['got one', 'got zwölf €', 'over']);
     });
   }
 

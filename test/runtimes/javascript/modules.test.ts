@@ -11,47 +11,60 @@ async function output(files: Readonly<Record<string, string>>): Promise<string> 
 }
 
 it('a program can be TypeScript, with several files, JSON, and packages', async () => {
-  expect(await output({
-    'src/main.ts': `#!/usr/bin/env -S node --import tsx
+  expect(
+    await output({
+      'src/main.ts': `#!/usr/bin/env -S node --import tsx
       import settings from '../settings.json' with { type: 'json' };
       import { double, type Settings } from './double.ts';
       import old, { name } from 'old-package';
       const given: Settings = settings;
       const { later } = await import('./later.js');
       console.log(double(given.value), old.name, name, later);`,
-    'src/double.ts': 'export interface Settings { value: number }\nexport const double = (value: number): number => 2 * value;',
-    'src/later.js': 'export const later = await Promise.resolve("later");',
-    'settings.json': '{ "value": 21 }',
-    'node_modules/old-package/package.json': '{ "name": "old-package", "main": "lib/index.js", "module": "lib/other.js" }',
-    'node_modules/old-package/lib/index.js': 'exports.name = require("./name");',
-    'node_modules/old-package/lib/name.js': 'module.exports = "old";',
-  })).toBe('42 old old later\n');
+      'src/double.ts':
+        'export interface Settings { value: number }\nexport const double = (value: number): number => 2 * value;',
+      'src/later.js': 'export const later = await Promise.resolve("later");',
+      'settings.json': '{ "value": 21 }',
+      'node_modules/old-package/package.json':
+        '{ "name": "old-package", "main": "lib/index.js", "module": "lib/other.js" }',
+      'node_modules/old-package/lib/index.js': 'exports.name = require("./name");',
+      'node_modules/old-package/lib/name.js': 'module.exports = "old";',
+    }),
+  ).toBe('42 old old later\n');
 });
 
 it('a program knows its own path, and whether it is the main program', async () => {
-  expect(await output({
-    'node.cjs': 'const other = require("./lib/other.cjs"); console.log(__filename, __dirname, require.main === module, process.argv[1], other);',
-    'lib/other.cjs': 'module.exports = [require.main === module, __filename];',
-  })).toBe("/node.cjs / true /node.cjs [ false, '/lib/other.cjs' ]\n");
-  expect(await output({
-    'node.mjs': `
+  expect(
+    await output({
+      'node.cjs':
+        'const other = require("./lib/other.cjs"); console.log(__filename, __dirname, require.main === module, process.argv[1], other);',
+      'lib/other.cjs': 'module.exports = [require.main === module, __filename];',
+    }),
+  ).toBe("/node.cjs / true /node.cjs [ false, '/lib/other.cjs' ]\n");
+  expect(
+    await output({
+      'node.mjs': `
       import { dirname } from 'node:path';
       import { fileURLToPath, pathToFileURL } from 'node:url';
       const __dirname = dirname(fileURLToPath(import.meta.url));
       console.log(__dirname, import.meta.url === pathToFileURL(process.argv[1]).href, import.meta.filename);`,
-  })).toBe('/ true /node.mjs\n');
+    }),
+  ).toBe('/ true /node.mjs\n');
 });
 
 it('old scripts can use what modules forbid', async () => {
-  expect(await output({ 'old.js': 'for (i = 0; i < 2; i++); with ({ a: 010 }) { console.log(i, a, typeof this); }' })).toBe('2 8 object\n');
+  expect(
+    await output({ 'old.js': 'for (i = 0; i < 2; i++); with ({ a: 010 }) { console.log(i, a, typeof this); }' }),
+  ).toBe('2 8 object\n');
 });
 
 it('a module can import old packages that strict code forbids', async () => {
-  expect(await output({
-    'main.mjs': 'import value from "old"; console.log(value);',
-    'node_modules/old/package.json': '{ "name": "old" }',
-    'node_modules/old/index.js': 'undeclared = 5; module.exports = undeclared;',
-  })).toBe('5\n');
+  expect(
+    await output({
+      'main.mjs': 'import value from "old"; console.log(value);',
+      'node_modules/old/package.json': '{ "name": "old" }',
+      'node_modules/old/index.js': 'undeclared = 5; module.exports = undeclared;',
+    }),
+  ).toBe('5\n');
   expect(await output({ 'main.mjs': 'undeclared = 5;' })).toContain('ReferenceError: undeclared is not defined');
 });
 
@@ -60,11 +73,14 @@ it('several programs can be loaded at the same time', async () => {
 });
 
 it('a module that is optional can be missing', async () => {
-  expect(await output({ 'a.cjs': 'try { require("not-installed"); } catch (error) { console.log(error.code); }' })).toBe('MODULE_NOT_FOUND\n');
+  expect(
+    await output({ 'a.cjs': 'try { require("not-installed"); } catch (error) { console.log(error.code); }' }),
+  ).toBe('MODULE_NOT_FOUND\n');
 });
 
 it('`AsyncLocalStorage` follows promises, timers and events', async () => {
-  expect(await printed(`
+  expect(
+    await printed(`
     import { AsyncLocalStorage } from 'node:async_hooks';
     import { setTimeout as sleep } from 'node:timers/promises';
     const storage = new AsyncLocalStorage();
@@ -74,11 +90,13 @@ it('`AsyncLocalStorage` follows promises, timers and events', async () => {
       process.nextTick(() => setTimeout(() => console.log(storage.getStore()), 1));
     });
     run('a'); run('b');
-    console.log(storage.getStore());`)).toEqual(['undefined', 'a', 'b']);
+    console.log(storage.getStore());`),
+  ).toEqual(['undefined', 'a', 'b']);
 });
 
 it('other modules behave as in Node.js', async () => {
-  expect(await printed(`
+  expect(
+    await printed(`
     import assert from 'node:assert';
     import { createHash } from 'node:crypto';
     import { EventEmitter, on, once } from 'node:events';
@@ -96,23 +114,33 @@ it('other modules behave as in Node.js', async () => {
     controller.signal.addEventListener('abort', () => console.log(controller.signal.reason.name));
     controller.abort();
     console.log(new URL('../c?d=1', 'http://a/b/').searchParams.get('d'), Buffer.from('aGk=', 'base64').toString(), new TextEncoder().encode('ü').length);
-    console.log(await util.promisify(setTimeout)(1, 'value'));`)).toEqual([
-    'ca978112 localhost b x 5', 'Map(1) { 1 => { date: 1970-01-01T00:00:00.000Z } }', '[ 1 ]', 'AbortError', '1 hi 2', 'value',
+    console.log(await util.promisify(setTimeout)(1, 'value'));`),
+  ).toEqual([
+    'ca978112 localhost b x 5',
+    'Map(1) { 1 => { date: 1970-01-01T00:00:00.000Z } }',
+    '[ 1 ]',
+    'AbortError',
+    '1 hi 2',
+    'value',
   ]);
 });
 
 it('processes have different numbers', async () => {
-  const program = await loaded('import { pid } from "node:process"; console.log(pid, process.pid === pid, process.kill(pid, 0));');
+  const program = await loaded(
+    'import { pid } from "node:process"; console.log(pid, process.pid === pid, process.kill(pid, 0));',
+  );
   const outputs = [1, 2, 3].map((seed) => runProgram(program, [], new TestMachine({ seed })).machine.output);
   expect(new Set(outputs).size).toBe(3);
   for (const output of outputs) expect(output).toMatch(/^[1-9]\d* true true\n$/);
 });
 
 it('packages that write logs find what they need to start', async () => {
-  expect(await printed(`
+  expect(
+    await printed(`
     import cluster from 'node:cluster';
     if (cluster.isPrimary) cluster.on('message', () => {}).on('exit', () => {});
-    console.log(typeof process.stderr.pipe, process.stderr._writableState.objectMode);`)).toEqual(['function false']);
+    console.log(typeof process.stderr.pipe, process.stderr._writableState.objectMode);`),
+  ).toEqual(['function false']);
 });
 
 it('values are shown as in Node.js', async () => {

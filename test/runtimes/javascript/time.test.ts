@@ -4,7 +4,9 @@ import { loaded, printed } from '../../support/javascript-program.ts';
 import { lines, runProgram, TestMachine } from '../../support/virtual-machine.ts';
 
 it('callbacks run in the order of Node.js', async () => {
-  expect(await printed(`
+  expect(
+    await printed(
+      `
     setTimeout(() => {
       console.log('timer 1');
       process.nextTick(() => console.log('tick of timer 1'));
@@ -16,14 +18,32 @@ it('callbacks run in the order of Node.js', async () => {
     Promise.resolve().then(() => { console.log('promise'); process.nextTick(() => console.log('tick of promise')); }).then(() => console.log('next promise'));
     queueMicrotask(() => console.log('microtask'));
     (async () => { console.log('async'); await null; console.log('after await'); })();
-    console.log('end of program');`, [], 'program.cjs')).toEqual([
-    'async', 'end of program', 'tick', 'promise', 'microtask', 'after await', 'promise of tick', 'next promise', 'tick of promise',
-    'immediate', 'timer 1', 'tick of timer 1', 'promise of timer 1', 'timer 0',
+    console.log('end of program');`,
+      [],
+      'program.cjs',
+    ),
+  ).toEqual([
+    'async',
+    'end of program',
+    'tick',
+    'promise',
+    'microtask',
+    'after await',
+    'promise of tick',
+    'next promise',
+    'tick of promise',
+    'immediate',
+    'timer 1',
+    'tick of timer 1',
+    'promise of timer 1',
+    'timer 0',
   ]);
 });
 
 it('the promises of a module come before `nextTick`, as in Node.js', async () => {
-  expect(await printed(`process.nextTick(() => console.log('tick')); Promise.resolve().then(() => console.log('promise'));`)).toEqual(['promise', 'tick']);
+  expect(
+    await printed(`process.nextTick(() => console.log('tick')); Promise.resolve().then(() => console.log('promise'));`),
+  ).toEqual(['promise', 'tick']);
 });
 
 it('timers run at their time, and their clocks agree', async () => {
@@ -69,11 +89,15 @@ it('a loop of `setImmediate` lets time pass', async () => {
 });
 
 it('dates are in UTC', async () => {
-  expect(await printed(`
+  expect(
+    await printed(`
     console.log(new Date(2020, 0, 2, 3).toISOString(), new Date('2020-01-02T03:00:00').getTime() === Date.UTC(2020, 0, 2, 3));
     console.log(Date.parse('Jan 2 2020 03:00') === Date.UTC(2020, 0, 2, 3), new Date(0).toLocaleTimeString('en-US', { hour12: false, hour: '2-digit' }).slice(0, 2) % 24);
-    console.log(String(new Date(0)), Intl.DateTimeFormat().resolvedOptions().timeZone, new Date(0).getHours(), new Date().getTimezoneOffset());`)).toEqual([
-    '2020-01-02T03:00:00.000Z true', 'true 0', 'Thu Jan 01 1970 00:00:00 GMT+0000 (Coordinated Universal Time) UTC 0 0',
+    console.log(String(new Date(0)), Intl.DateTimeFormat().resolvedOptions().timeZone, new Date(0).getHours(), new Date().getTimezoneOffset());`),
+  ).toEqual([
+    '2020-01-02T03:00:00.000Z true',
+    'true 0',
+    'Thu Jan 01 1970 00:00:00 GMT+0000 (Coordinated Universal Time) UTC 0 0',
   ]);
 });
 
@@ -87,7 +111,8 @@ const RANDOM = `
 
 it('equal machines give equal output, and another seed another one', async () => {
   const program = await loaded(RANDOM);
-  const output = (seed: number): string => runProgram(program, ['a', 'b', 'c'], new TestMachine({ seed })).machine.output;
+  const output = (seed: number): string =>
+    runProgram(program, ['a', 'b', 'c'], new TestMachine({ seed })).machine.output;
   expect(output(1)).toBe(output(1));
   expect(output(1)).not.toBe(output(2));
   expect(output(1).split('\n')).toHaveLength(5);

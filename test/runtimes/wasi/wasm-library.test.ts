@@ -2,7 +2,20 @@ import { expect, test } from 'vitest';
 import { LibraryFailure } from '../../../src/runtimes/binary-interface/channel.ts';
 import { compiled, WasmLibrary } from '../../../src/runtimes/wasi/wasm-library.ts';
 import { AnswerReader, EVENT, RequestWriter } from '../../../src/runtimes/binary-interface/wire.ts';
-import { add, call, DROP, i32, i64, load, type ModuleOptions, STATUS, store, TEXT, UNREACHABLE, wasmModule } from '../../support/wasm-module.ts';
+import {
+  add,
+  call,
+  DROP,
+  i32,
+  i64,
+  load,
+  type ModuleOptions,
+  STATUS,
+  store,
+  TEXT,
+  UNREACHABLE,
+  wasmModule,
+} from '../../support/wasm-module.ts';
 
 const library = (options: ModuleOptions) => new WasmLibrary(compiled(wasmModule(options)));
 
@@ -25,7 +38,10 @@ function tell(to: WasmLibrary, event: number, node: number, { nowUs = 0, seed = 
 
 test('nodes that run together share a memory, and the next run gets a new one', () => {
   const counting = library({ onTick: store(STATUS, add(load(STATUS), i32(1))) });
-  for (const [one, other] of [[1, 2], [2, 1]] as const) {
+  for (const [one, other] of [
+    [1, 2],
+    [2, 1],
+  ] as const) {
     for (const node of [one, other]) expect(tell(counting, EVENT.start, node)).toBe(0);
     expect([one, other, one].map((node) => tell(counting, EVENT.tick, node))).toEqual([1, 2, 3]);
     for (const node of [one, other]) tell(counting, EVENT.stop, node);
@@ -54,7 +70,10 @@ test('the clock of WASI is that of the node', () => {
 });
 
 test('the random numbers of WASI depend only on the seed', () => {
-  const random = library({ imports: [['wasi_snapshot_preview1', 'random_get', 'pair']], onTick: [...i32(STATUS), ...i32(4), ...call(0), ...DROP] });
+  const random = library({
+    imports: [['wasi_snapshot_preview1', 'random_get', 'pair']],
+    onTick: [...i32(STATUS), ...i32(4), ...call(0), ...DROP],
+  });
   const [one, other, again] = [1, 2, 1].map((seed) => {
     tell(random, EVENT.start, 1, { seed });
     const drawn = tell(random, EVENT.tick, 1);
@@ -72,7 +91,9 @@ test('a module that stops reports what it has printed, and the next run gets a n
   });
   const { life } = failing;
   tell(failing, EVENT.start, 1);
-  expect(() => tell(failing, EVENT.tick, 1)).toThrow(new LibraryFailure('its code stopped (unreachable): out of ideas'));
+  expect(() => tell(failing, EVENT.tick, 1)).toThrow(
+    new LibraryFailure('its code stopped (unreachable): out of ideas'),
+  );
   expect(failing.life).toBe(life + 1);
   expect(tell(failing, EVENT.start, 1)).toBe(0);
 });

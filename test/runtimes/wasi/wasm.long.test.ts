@@ -8,7 +8,18 @@ import { caseNames, folder, root, spawned } from '../../cli/program.ts';
 /** Builds a module from C code, and returns its path, or null if this machine lacks the compiler or WASI's C library. */
 function built(source: string, ...options: readonly string[]): string | null {
   const file = join(folder(), 'library.wasm');
-  const words = ['--target=wasm32-wasi', '-mexec-model=reactor', '-I', join(root, 'sdk/c'), ...options, '-o', file, '-x', 'c', '-'];
+  const words = [
+    '--target=wasm32-wasi',
+    '-mexec-model=reactor',
+    '-I',
+    join(root, 'sdk/c'),
+    ...options,
+    '-o',
+    file,
+    '-x',
+    'c',
+    '-',
+  ];
   return spawnSync('clang', words, { input: source }).status === 0 ? file : null;
 }
 
@@ -18,24 +29,57 @@ function mistaken(mistake: string): string {
 }
 
 const hasCompiler = built('#include <stdlib.h>\nvoid unused(void) { abort(); }') !== null;
-if (!hasCompiler) console.warn('There is no clang for WASI (clang lld wasi-libc libclang-rt-dev-wasm32), so the tests that build modules are skipped.');
+if (!hasCompiler)
+  console.warn(
+    'There is no clang for WASI (clang lld wasi-libc libclang-rt-dev-wasm32), so the tests that build modules are skipped.',
+  );
 
 describe.runIf(hasCompiler)('with clang for WASI,', () => {
   test.each([
-    ['aborts', String.raw`fputs("out of\nideas\n", stderr), abort()`, 'LibraryFailure', 'its code stopped (unreachable): out of | ideas'],
+    [
+      'aborts',
+      String.raw`fputs("out of\nideas\n", stderr), abort()`,
+      'LibraryFailure',
+      'its code stopped (unreachable): out of | ideas',
+    ],
     ['ends itself', 'exit(7)', 'LibraryFailure', 'it ended itself with exit code 7'],
     ['reports that it failed', 'ww_fail(host, "out of ideas")', 'LibraryFailure', 'out of ideas'],
-    ['uses up its memory', 'while (malloc(1 << 24) != NULL) continue; abort()', 'LibraryFailure', 'its code stopped (unreachable)'],
+    [
+      'uses up its memory',
+      'while (malloc(1 << 24) != NULL) continue; abort()',
+      'LibraryFailure',
+      'its code stopped (unreachable)',
+    ],
     ['never returns', 'for (;;) {}', 'LibraryOverrun', 'its process did not return for 10 seconds'],
   ])('a module that %s has a violation that names the event', async (_, mistake, error, reason) => {
-    const { code, replay } = await spawned('replay', '--system', mistaken(mistake), '--seed', '0', '--nodes', '5', '--json');
+    const { code, replay } = await spawned(
+      'replay',
+      '--system',
+      mistaken(mistake),
+      '--seed',
+      '0',
+      '--nodes',
+      '5',
+      '--json',
+    );
     expect({ code, ...replay.violation }).toMatchObject({ code: 1, signature: `no-exception/node-threw[${error}]` });
     expect(replay.violation?.message).toBe(`Node 1 threw ${error}: waiting, event tick: ${reason}`);
   });
 
   test('a campaign finds a module that aborts, and saves its cases', async () => {
     const out = folder();
-    const { code, campaign } = await spawned('campaign', '--system', mistaken('abort()'), '--seeds', '4', '--shrink-attempts', '0', '--out', out, '--json');
+    const { code, campaign } = await spawned(
+      'campaign',
+      '--system',
+      mistaken('abort()'),
+      '--seeds',
+      '4',
+      '--shrink-attempts',
+      '0',
+      '--out',
+      out,
+      '--json',
+    );
     expect({ code, ...campaign }).toMatchObject({ code: 1, seeds: 4, failed: 4, unknown: 0 });
     expect(campaign.signatures.map((each) => each.signature)).toContain('no-exception/node-threw[LibraryFailure]');
     expect(caseNames(out)).toHaveLength(4);
@@ -44,8 +88,13 @@ describe.runIf(hasCompiler)('with clang for WASI,', () => {
   test('a module gives the same run as the shared library', async () => {
     const source = `#include "${join(root, 'test/runtimes/shared-library/waiting-node.c')}"`;
     const shared = join(folder(), 'library.so');
-    execFileSync('clang', ['-shared', '-fPIC', '-DMISTAKE=(void)0', '-I', join(root, 'sdk/c'), '-o', shared, '-x', 'c', '-'], { input: source });
-    const digest = async (file: string) => (await spawned('replay', '--system', file, '--seed', '0', '--json')).replay.digest;
+    execFileSync(
+      'clang',
+      ['-shared', '-fPIC', '-DMISTAKE=(void)0', '-I', join(root, 'sdk/c'), '-o', shared, '-x', 'c', '-'],
+      { input: source },
+    );
+    const digest = async (file: string) =>
+      (await spawned('replay', '--system', file, '--seed', '0', '--json')).replay.digest;
     expect(await digest(mistaken('(void)0'))).toBe(await digest(shared));
   });
 });

@@ -16,35 +16,43 @@ interface Options {
 }
 
 /** Runs 25 seeds with crashes. Returns the violations, and how often a leader continued. */
-function campaign({ features = ['resumed-leaders'], resumes = ({ leads }) => leads, isHasty = false }: Options = {}): { readonly found: ReadonlySet<string>; readonly resumed: number } {
+function campaign({ features = ['resumed-leaders'], resumes = ({ leads }) => leads, isHasty = false }: Options = {}): {
+  readonly found: ReadonlySet<string>;
+  readonly resumed: number;
+} {
   let resumed = 0;
-  const system = smallRaft((host) => new (class extends SmallNode {
-    constructor(itself: LibraryHost) {
-      super(itself);
-      if (!resumes(itself.disk, itself.id)) return;
-      resumed++;
-      this.votes = new Set(itself.voters);
-      this.countVotes();
-    }
-    override countVotes(): void {
-      super.countVotes();
-      const { term, vote, commit, role } = this;
-      if (role === 'leader') this.host.writeAndWait([{ type: 'state', term, vote, commit, leads: true }]);
-    }
-    override append(index: number, entries: SmallRaft['log'], then: () => void): void {
-      if (isHasty) {
-        super.append(index, entries, then);
-        return;
-      }
-      if (entries.length > 0) this.log = [...this.log.slice(0, index - 1), ...entries];
-      this.host.writeAndWait(entries.map(({ term, data }, i) => ({ type: 'entry', index: index + i, term, data })));
-      then();
-    }
-  })(host), { features });
+  const system = smallRaft(
+    (host) =>
+      new (class extends SmallNode {
+        constructor(itself: LibraryHost) {
+          super(itself);
+          if (!resumes(itself.disk, itself.id)) return;
+          resumed++;
+          this.votes = new Set(itself.voters);
+          this.countVotes();
+        }
+        override countVotes(): void {
+          super.countVotes();
+          const { term, vote, commit, role } = this;
+          if (role === 'leader') this.host.writeAndWait([{ type: 'state', term, vote, commit, leads: true }]);
+        }
+        override append(index: number, entries: SmallRaft['log'], then: () => void): void {
+          if (isHasty) {
+            super.append(index, entries, then);
+            return;
+          }
+          if (entries.length > 0) this.log = [...this.log.slice(0, index - 1), ...entries];
+          this.host.writeAndWait(entries.map(({ term, data }, i) => ({ type: 'entry', index: index + i, term, data })));
+          then();
+        }
+      })(host),
+    { features },
+  );
   const found = new Set<string>();
   const profile = present(findProfile(system, 'crashes'), 'crashes');
   for (let seed = 0; seed < 25; seed++) {
-    for (const { signature } of run(drawCase(system, profile, seed, 'end', {}), system).violations) found.add(signature);
+    for (const { signature } of run(drawCase(system, profile, seed, 'end', {}), system).violations)
+      found.add(signature);
   }
   return { found, resumed };
 }

@@ -61,7 +61,7 @@ export class ChangingNode extends SmallNode {
 
   adoptNewest(): void {
     const last = this.log.findLastIndex(({ isOwn }) => isOwn);
-    const members = last < 0 ? this.host.members : JSON.parse(this.log[last]?.data ?? '') as LibraryMembers;
+    const members = last < 0 ? this.host.members : (JSON.parse(this.log[last]?.data ?? '') as LibraryMembers);
     this.voters = members.voters;
     this.learners = members.learners;
     this.host.useMembers(last + 1, members);
@@ -71,6 +71,15 @@ export class ChangingNode extends SmallNode {
   }
 }
 
-export function smallRaft(start: RaftLibrary['start'] = (host) => new SmallNode(host), other: Partial<RaftLibrary> = {}): System {
-  return raftLibrary({ name: 'small-raft', features: ['campaign'], fixed: { preVote: false, checkQuorum: false }, start, ...other });
+export function smallRaft(
+  start: RaftLibrary['start'] = (host) => new SmallNode(host),
+  other: Partial<RaftLibrary> = {},
+): System {
+  return raftLibrary({
+    name: 'small-raft',
+    features: ['campaign'],
+    fixed: { preVote: false, checkQuorum: false },
+    start,
+    ...other,
+  });
 }

@@ -25,7 +25,8 @@ async function violationsOf(code: string): Promise<readonly Violation[]> {
   return [1, 2, 3, 4].flatMap((seed) => runMaelstrom(system, { workload: 'g-counter', seed }).violations);
 }
 
-const hasNote = ({ evidence = [] }: Violation): boolean => evidence.some((line) => line.includes('from an earlier state'));
+const hasNote = ({ evidence = [] }: Violation): boolean =>
+  evidence.some((line) => line.includes('from an earlier state'));
 
 test('an old answer of seq-kv is mentioned if a wrong read depends on it', async () => {
   const violations = await violationsOf(`${COUNTER} on.read = async () => ({ value: await get() });`);
@@ -38,7 +39,22 @@ test('it is not mentioned if the wrong read has seen the latest state', async ()
 
 test('the explanation of a lost update shows both adds and both writes', async () => {
   const [file, out] = [written({ 'node.cjs': programWith(LOST_UPDATE) }), folder()];
-  const { stdout } = await whitewater('maelstrom', '-w', 'g-counter', file, '--node-count', '2', '--time-limit', '2', '--seeds', '1', '--jobs', '1', '--out', out);
+  const { stdout } = await whitewater(
+    'maelstrom',
+    '-w',
+    'g-counter',
+    file,
+    '--node-count',
+    '2',
+    '--time-limit',
+    '2',
+    '--seeds',
+    '1',
+    '--jobs',
+    '1',
+    '--out',
+    out,
+  );
   // The services are not counted.
   expect(stdout).toContain('on 2 nodes');
   const shrunk = join(out, readdirSync(out).find((name) => name.endsWith('.shrunk.json')) ?? '');

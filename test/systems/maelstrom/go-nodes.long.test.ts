@@ -7,12 +7,17 @@ import { runMaelstrom, systemOf } from '../../support/maelstrom.ts';
 
 const PROGRAMS = [...WORKLOAD_NAMES.map((name) => [name, name] as const), ['broadcast-gossip', 'broadcast'] as const];
 
-test.runIf(hasGo).each(PROGRAMS)('%s passes with partitions, and the same seed gives the same run', async (program, workload) => {
-  const system = await systemOf(builtIn(join(import.meta.dirname, 'nodes', 'go', program)));
-  const [first, second, again] = [1, 2, 1].map((seed) => runMaelstrom(system, { workload, seed, nemesis: ['partition'] }));
-  for (const outcome of [first, second]) {
-    expect(outcome).toMatchObject({ verdict: 'passed', violations: [] });
-    expect(outcome?.goals['a client was answered']).toBeGreaterThan(20);
-  }
-  expect(again?.digest).toBe(first?.digest);
-});
+test.runIf(hasGo).each(PROGRAMS)(
+  '%s passes with partitions, and the same seed gives the same run',
+  async (program, workload) => {
+    const system = await systemOf(builtIn(join(import.meta.dirname, 'nodes', 'go', program)));
+    const [first, second, again] = [1, 2, 1].map((seed) =>
+      runMaelstrom(system, { workload, seed, nemesis: ['partition'] }),
+    );
+    for (const outcome of [first, second]) {
+      expect(outcome).toMatchObject({ verdict: 'passed', violations: [] });
+      expect(outcome?.goals['a client was answered']).toBeGreaterThan(20);
+    }
+    expect(again?.digest).toBe(first?.digest);
+  },
+);

@@ -17,17 +17,28 @@ function built(raft: string): string {
   return builtIn(place);
 }
 
-test.runIf(hasGo)('the Raft that compares only the terms of logs loses writes, and the corrected one does not', async () => {
-  const source = readFileSync(join(example, 'raft1', 'raft.go'), 'utf8');
-  const correction = /```go\n(\tisUpToDate.*\n)```/.exec(readFileSync(join(example, 'README.md'), 'utf8'))?.[1] ?? '';
-  const corrected = source.replace(/\tisUpToDate :=.*\n/, correction);
-  expect(corrected).not.toBe(source);
-  const [broken, correct] = [await systemOf(built(source)), await systemOf(built(corrected))];
-  const failing = Array.from({ length: 100 }, (_, seed) => seed).findIndex((seed) =>
-    runMaelstrom(broken, { workload: 'lin-kv', seed, nodes: 3, nemesis: ['partition', 'crash'] }).violations[0]?.clause === 'not-linearizable');
-  expect(failing).toBeGreaterThanOrEqual(0);
-  for (let seed = failing; seed < failing + 5; seed++) {
-    const { verdict, violations } = runMaelstrom(correct, { workload: 'lin-kv', seed, nodes: 3, nemesis: ['partition', 'crash'] });
-    expect([seed, verdict, violations]).toEqual([seed, 'passed', []]);
-  }
-});
+test.runIf(hasGo)(
+  'the Raft that compares only the terms of logs loses writes, and the corrected one does not',
+  async () => {
+    const source = readFileSync(join(example, 'raft1', 'raft.go'), 'utf8');
+    const correction = /```go\n(\tisUpToDate.*\n)```/.exec(readFileSync(join(example, 'README.md'), 'utf8'))?.[1] ?? '';
+    const corrected = source.replace(/\tisUpToDate :=.*\n/, correction);
+    expect(corrected).not.toBe(source);
+    const [broken, correct] = [await systemOf(built(source)), await systemOf(built(corrected))];
+    const failing = Array.from({ length: 100 }, (_, seed) => seed).findIndex(
+      (seed) =>
+        runMaelstrom(broken, { workload: 'lin-kv', seed, nodes: 3, nemesis: ['partition', 'crash'] }).violations[0]
+          ?.clause === 'not-linearizable',
+    );
+    expect(failing).toBeGreaterThanOrEqual(0);
+    for (let seed = failing; seed < failing + 5; seed++) {
+      const { verdict, violations } = runMaelstrom(correct, {
+        workload: 'lin-kv',
+        seed,
+        nodes: 3,
+        nemesis: ['partition', 'crash'],
+      });
+      expect([seed, verdict, violations]).toEqual([seed, 'passed', []]);
+    }
+  },
+);

@@ -12,18 +12,21 @@ fc.configureGlobal({ seed: SEED });
 describe('lines', () => {
   const line = fc.string({ unit: 'grapheme', maxLength: 20 }).map((text) => text.replaceAll('\n', ''));
 
-  properties.prop([fc.array(line), fc.infiniteStream(fc.integer({ min: 1, max: 7 }))])('are the same in whatever pieces they arrive', (lines, sizes) => {
-    const bytes = new TextEncoder().encode(lines.map((each) => `${each}\n`).join(''));
-    const reader = new LineReader();
-    const read: string[] = [];
-    for (let at = 0; at < bytes.length;) {
-      const size = Number(sizes.next().value);
-      read.push(...reader.read(bytes.subarray(at, at + size)));
-      at += size;
-    }
-    expect(read).toEqual(lines);
-    expect(reader.unfinished).toBe('');
-  });
+  properties.prop([fc.array(line), fc.infiniteStream(fc.integer({ min: 1, max: 7 }))])(
+    'are the same in whatever pieces they arrive',
+    (lines, sizes) => {
+      const bytes = new TextEncoder().encode(lines.map((each) => `${each}\n`).join(''));
+      const reader = new LineReader();
+      const read: string[] = [];
+      for (let at = 0; at < bytes.length;) {
+        const size = Number(sizes.next().value);
+        read.push(...reader.read(bytes.subarray(at, at + size)));
+        at += size;
+      }
+      expect(read).toEqual(lines);
+      expect(reader.unfinished).toBe('');
+    },
+  );
 });
 
 describe('JSON keeps its values', () => {
@@ -32,10 +35,13 @@ describe('JSON keeps its values', () => {
     expect(exactJsonText(parseExactJson(text))).toBe(JSON.stringify(JSON.parse(text)));
   });
 
-  properties.prop([fc.array(fc.bigInt({ min: -(2n ** 80n), max: 2n ** 80n }))])('with integers of any size', (integers) => {
-    const text = `[${integers.join(',')}]`;
-    expect(exactJsonText(parseExactJson(text))).toBe(text);
-  });
+  properties.prop([fc.array(fc.bigInt({ min: -(2n ** 80n), max: 2n ** 80n }))])(
+    'with integers of any size',
+    (integers) => {
+      const text = `[${integers.join(',')}]`;
+      expect(exactJsonText(parseExactJson(text))).toBe(text);
+    },
+  );
 
   test('with digits in texts and fractions', () => {
     const text = '["12345678901234567890",0.01787246670573949,"\\"12345678901234567890",{"12345678901234567890":1}]';

@@ -33,14 +33,20 @@ test.each(PROGRAMS)('%s: %s passes', async (workload, file, nemesis) => {
 
 test('the same seed gives the same run', async () => {
   const system = await systemOf('test/systems/maelstrom/nodes/javascript/modules/broadcast-gossip.mjs');
-  const digests = [1, 2, 1].map((seed) => runMaelstrom(system, { workload: 'broadcast', seed, nemesis: ['partition'] }).digest);
+  const digests = [1, 2, 1].map(
+    (seed) => runMaelstrom(system, { workload: 'broadcast', seed, nemesis: ['partition'] }).digest,
+  );
   expect(digests[2]).toBe(digests[0]);
   expect(digests[1]).not.toBe(digests[0]);
 });
 
-test.each([['kafka', 'msg'], ['lin-kv', 'value']] as const)('more than a hundred clients of %s write different values', (workload, member) => {
+test.each([
+  ['kafka', 'msg'],
+  ['lin-kv', 'value'],
+] as const)('more than a hundred clients of %s write different values', (workload, member) => {
   const draw = { below: () => 0, chance: () => false } as unknown as Draw;
-  const values = Array.from({ length: 250 }, (_, i) => WORKLOADS[workload].client(i + 1, { readPpm: 0, keys: 1 }))
-    .flatMap((client) => [1, 2, 3].map((ordinal) => client.draw(ordinal, draw)[member]));
+  const values = Array.from({ length: 250 }, (_, i) =>
+    WORKLOADS[workload].client(i + 1, { readPpm: 0, keys: 1 }),
+  ).flatMap((client) => [1, 2, 3].map((ordinal) => client.draw(ordinal, draw)[member]));
   expect(new Set(values).size).toBe(values.length);
 });

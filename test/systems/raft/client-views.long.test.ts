@@ -30,7 +30,9 @@ describe('where reads are broken', () => {
       for (let seed = 0; seed < SEEDS; seed++) {
         const violations = violationsOf(seed, mutant);
         const bySight = violations.find(({ checker }) => checker === 'linearizability');
-        const byPosition = violations.some(({ checker }) => checker === 'linearizability-online' || checker === 'session-order');
+        const byPosition = violations.some(
+          ({ checker }) => checker === 'linearizability-online' || checker === 'session-order',
+        );
         if (byPosition) positions++;
         if (bySight === undefined) continue;
         seen++;

@@ -20,8 +20,13 @@ function caseWith(seed: number, kind: FaultKind): Case {
   const { nodes, faults, phases } = drawn.plan;
   const settings = parseSettings(drawn.plan.settings);
   assert(settings.ok, 'the swarm draws settings that parse');
-  const added = drawTimedFaults((what) => new Stream(`disk-faults/${seed}/${what}`), { nodes, timers: raftSystem.timers,
-    kinds: new Set([kind]), reactionUs: raftSwarm.reactionUs(settings.value), chaosUs: phases.chaosUs });
+  const added = drawTimedFaults((what) => new Stream(`disk-faults/${seed}/${what}`), {
+    nodes,
+    timers: raftSystem.timers,
+    kinds: new Set([kind]),
+    reactionUs: raftSwarm.reactionUs(settings.value),
+    chaosUs: phases.chaosUs,
+  });
   return { ...drawn, plan: { ...drawn.plan, faults: [...faults, ...added] } };
 }
 
@@ -33,11 +38,19 @@ interface Seen {
 
 function see(testCase: Case): Seen {
   const marks = new Set<string>();
-  const outcome = run(testCase, raftSystem, [() => ({
-    diskFailed: (_node, failure) => { marks.add(failure); },
-    refused: () => { marks.add('refused'); },
-    crashed: (_node, { lied }) => { if (lied !== undefined) marks.add('lied'); },
-  })]);
+  const outcome = run(testCase, raftSystem, [
+    () => ({
+      diskFailed: (_node, failure) => {
+        marks.add(failure);
+      },
+      refused: () => {
+        marks.add('refused');
+      },
+      crashed: (_node, { lied }) => {
+        if (lied !== undefined) marks.add('lied');
+      },
+    }),
+  ]);
   return { outcome, marks };
 }
 
@@ -45,8 +58,12 @@ const SEEDS = Array.from({ length: 6 }, (_, i) => i + 1);
 
 describe('correct Raft stands', () => {
   test.each<readonly [FaultKind, string | null]>([
-    ['stalled-disk', null], ['full-disk', 'no-room'], ['sync-error', 'sync-error'], ['bit-rot', 'refused'],
-    ['swizzle-clog', null], ['rolling-restart', null],
+    ['stalled-disk', null],
+    ['full-disk', 'no-room'],
+    ['sync-error', 'sync-error'],
+    ['bit-rot', 'refused'],
+    ['swizzle-clog', null],
+    ['rolling-restart', null],
   ])('%s', (kind, mark) => {
     const seen = SEEDS.map((seed) => see(caseWith(seed, kind)));
     expect(seen.map(({ outcome }) => outcome.violations)).toEqual(SEEDS.map(() => []));
@@ -55,7 +72,9 @@ describe('correct Raft stands', () => {
     for (const seed of SEEDS.slice(0, 4)) {
       const { plan, ...rest } = caseWith(seed, kind);
       const late = drawnLater(plan.faults, plan.phases.chaosUs);
-      expect(run({ ...rest, plan: { ...plan, faults: late } }, raftSystem).events).not.toBe(seen[seed - 1]?.outcome.events);
+      expect(run({ ...rest, plan: { ...plan, faults: late } }, raftSystem).events).not.toBe(
+        seen[seed - 1]?.outcome.events,
+      );
     }
   });
 
@@ -67,7 +86,11 @@ describe('correct Raft stands', () => {
 });
 
 describe('what no Raft stands is seen as harm, by checkers of outcomes, and stops no node and no observer', () => {
-  test.each<readonly [FaultKind, string | null]>([['lying-sync', 'lied'], ['lost-disk', null], ['silent-corruption', null]])('%s', (kind, mark) => {
+  test.each<readonly [FaultKind, string | null]>([
+    ['lying-sync', 'lied'],
+    ['lost-disk', null],
+    ['silent-corruption', null],
+  ])('%s', (kind, mark) => {
     const seen = SEEDS.map((seed) => see(caseWith(seed, kind)));
     const spoke = seen.flatMap(({ outcome }) => outcome.violations);
     expect(seen.filter(({ outcome }) => outcome.verdict === 'violated').length).toBeGreaterThan(SEEDS.length / 4);
@@ -93,7 +116,13 @@ describe('a fault of a disk that is aimed at a moment', () => {
   });
 
   test('leaves no room for a vote', () => {
-    const { outcome, marks } = whenVoting({ when: { ...when, side: 'before' }, type: 'fullDisk', node: 'subject', forUs: 30_000, downUs: 1000 });
+    const { outcome, marks } = whenVoting({
+      when: { ...when, side: 'before' },
+      type: 'fullDisk',
+      node: 'subject',
+      forUs: 30_000,
+      downUs: 1000,
+    });
     expect([outcome.violations, [...marks]]).toEqual([[], ['no-room']]);
   });
 });

@@ -2,8 +2,17 @@
 
 import { describe, expect, test } from 'vitest';
 import {
-  addLearner, addVoter, changeVoters, inSession, openSession, promoteLearner, put, read, removeNode,
-  takeSnapshot, transferLeadership,
+  addLearner,
+  addVoter,
+  changeVoters,
+  inSession,
+  openSession,
+  promoteLearner,
+  put,
+  read,
+  removeNode,
+  takeSnapshot,
+  transferLeadership,
 } from '../../../src/debug/scenario/commands.ts';
 import { raftNarrator } from '../../../src/systems/raft/narrate.ts';
 import { createEntry } from '../../../src/consensus/log/entry.ts';
@@ -11,10 +20,24 @@ import type { AppendEntries, AppendEntriesReply } from '../../../src/systems/raf
 import { chunk, received, slot, snapshotOf } from '../../support/raft-cluster.ts';
 
 const append: AppendEntries = {
-  type: 'appendEntries', term: 3, leader: 1, prevLogIndex: 4, prevLogTerm: 2, entries: [], leaderCommit: 0, round: 1,
+  type: 'appendEntries',
+  term: 3,
+  leader: 1,
+  prevLogIndex: 4,
+  prevLogTerm: 2,
+  entries: [],
+  leaderCommit: 0,
+  round: 1,
 };
 const reply: AppendEntriesReply = {
-  type: 'appendEntriesReply', term: 3, success: false, prevLogIndex: 4, matchIndex: 0, conflictTerm: 0, conflictIndex: 2, round: 1,
+  type: 'appendEntriesReply',
+  term: 3,
+  success: false,
+  prevLogIndex: 4,
+  matchIndex: 0,
+  conflictTerm: 0,
+  conflictIndex: 2,
+  round: 1,
 };
 
 const snapshot = snapshotOf(40, 2, [slot('a', 1), slot('b', 2), slot('c', 3)]);
@@ -24,8 +47,10 @@ describe('commands', () => {
     ['open a session', openSession()],
     ['put x=1 as operation 3 of session 5', inSession(5, 3, put('x', 1))],
     ['configuration: voters 1, 2 and 3', { type: 'configuration', voters: [1, 2, 3], oldVoters: null, learners: [] }],
-    ['configuration: old voters 1 and 2, new voters 3 and 4, learner 5',
-      { type: 'configuration', voters: [3, 4], oldVoters: [1, 2], learners: [5] }],
+    [
+      'configuration: old voters 1 and 2, new voters 3 and 4, learner 5',
+      { type: 'configuration', voters: [3, 4], oldVoters: [1, 2], learners: [5] },
+    ],
     ['configuration: old voter 1, new voter 4', { type: 'configuration', voters: [4], oldVoters: [1], learners: [] }],
     ['read x (readIndex)', read('x', 'readIndex')],
     ['read x (stale, at index 7 or later)', read('x', 'stale', 7)],
@@ -47,10 +72,14 @@ describe('records', () => {
     ['entry 5: term 3, no-op', { type: 'append', index: 5, entry: createEntry(3, null) }],
     ['log truncated from index 5', { type: 'truncate', fromIndex: 5 }],
     ['the snapshot up to index 40 of term 2', { type: 'snapshot', snapshot }],
-    ['term 3, a vote for node 1, the snapshot up to index 40 of term 2 and an empty log',
-      { type: 'checkpoint', term: 3, votedFor: 1, snapshot, entries: [] }],
-    ['term 3, no vote, the snapshot up to index 40 of term 2 and a log up to index 41',
-      { type: 'checkpoint', term: 3, votedFor: null, snapshot, entries: [createEntry(3, null)] }],
+    [
+      'term 3, a vote for node 1, the snapshot up to index 40 of term 2 and an empty log',
+      { type: 'checkpoint', term: 3, votedFor: 1, snapshot, entries: [] },
+    ],
+    [
+      'term 3, no vote, the snapshot up to index 40 of term 2 and a log up to index 41',
+      { type: 'checkpoint', term: 3, votedFor: null, snapshot, entries: [createEntry(3, null)] },
+    ],
   ] as const)('%s', (words, record) => {
     expect(raftNarrator.record(record)).toBe(words);
   });
@@ -74,9 +103,14 @@ describe('messages', () => {
     ['a heartbeat (term 3)', append],
     ['a heartbeat (term 3, committed up to 4)', { ...append, leaderCommit: 4 }],
     ['entry 5 (term 3, put x=1, after index 4 of term 2)', { ...append, entries: [createEntry(3, put('x', 1))] }],
-    ['entry 1 (term 2, no-op, sent in term 3)', { ...append, prevLogIndex: 0, prevLogTerm: 0, entries: [createEntry(2, null)] }],
-    ['entries 5 to 6 (terms 2 3, after index 4 of term 2)',
-      { ...append, entries: [createEntry(2, null), createEntry(3, null)] }],
+    [
+      'entry 1 (term 2, no-op, sent in term 3)',
+      { ...append, prevLogIndex: 0, prevLogTerm: 0, entries: [createEntry(2, null)] },
+    ],
+    [
+      'entries 5 to 6 (terms 2 3, after index 4 of term 2)',
+      { ...append, entries: [createEntry(2, null), createEntry(3, null)] },
+    ],
     ['a rejection (it has no index 4, its log ends at 1)', reply],
     ['a rejection (its index 4 is of term 1, which starts at index 2)', { ...reply, conflictTerm: 1 }],
     ['a rejection (its term is already 3)', { ...reply, conflictIndex: 0 }],
@@ -84,14 +118,22 @@ describe('messages', () => {
     ['a vote (term 2)', { type: 'requestVoteReply', term: 2, voteGranted: true }],
     ['a vote rejection (term 2)', { type: 'requestVoteReply', term: 2, voteGranted: false }],
     ['a pre-vote (for term 3)', { type: 'requestPreVoteReply', term: 2, forTerm: 3, preVoteGranted: true }],
-    ['a pre-vote rejection (for term 3, its own term is 5)',
-      { type: 'requestPreVoteReply', term: 5, forTerm: 3, preVoteGranted: false }],
-    ['a pre-vote request (for term 3, empty log)',
-      { type: 'requestPreVote', term: 3, candidate: 1, lastLogIndex: 0, lastLogTerm: 0 }],
-    ['a vote request (term 2, log ends at index 7 of term 1)',
-      { type: 'requestVote', term: 2, candidate: 1, lastLogIndex: 7, lastLogTerm: 1, transfer: false }],
-    ['a vote request (term 2, empty log, leadership transfer)',
-      { type: 'requestVote', term: 2, candidate: 1, lastLogIndex: 0, lastLogTerm: 0, transfer: true }],
+    [
+      'a pre-vote rejection (for term 3, its own term is 5)',
+      { type: 'requestPreVoteReply', term: 5, forTerm: 3, preVoteGranted: false },
+    ],
+    [
+      'a pre-vote request (for term 3, empty log)',
+      { type: 'requestPreVote', term: 3, candidate: 1, lastLogIndex: 0, lastLogTerm: 0 },
+    ],
+    [
+      'a vote request (term 2, log ends at index 7 of term 1)',
+      { type: 'requestVote', term: 2, candidate: 1, lastLogIndex: 7, lastLogTerm: 1, transfer: false },
+    ],
+    [
+      'a vote request (term 2, empty log, leadership transfer)',
+      { type: 'requestVote', term: 2, candidate: 1, lastLogIndex: 0, lastLogTerm: 0, transfer: true },
+    ],
     ['the snapshot up to index 40 (term 2)', chunk(snapshot)],
     ['pieces 1 to 2 of 3 of the snapshot up to index 40 (term 2)', chunk(snapshot, 0, 2)],
     ['piece 3 of 3 of the snapshot up to index 40 (term 2)', chunk(snapshot, 2, 1)],
@@ -109,16 +151,23 @@ describe('messages', () => {
 describe('effects', () => {
   test('heartbeats and their replies are not described', () => {
     expect(raftNarrator.effect({ type: 'send', to: 2, message: append })).toBeNull();
-    expect(raftNarrator.effect({ type: 'send', to: 2, message: { ...reply, success: true, matchIndex: 4 } })).toBeNull();
+    expect(
+      raftNarrator.effect({ type: 'send', to: 2, message: { ...reply, success: true, matchIndex: 4 } }),
+    ).toBeNull();
   });
 
   test('rejections are', () => {
-    expect(raftNarrator.effect({ type: 'send', to: 2, message: reply })).toBe('sends a rejection to node 2 (it has no index 4, its log ends at 1)');
+    expect(raftNarrator.effect({ type: 'send', to: 2, message: reply })).toBe(
+      'sends a rejection to node 2 (it has no index 4, its log ends at 1)',
+    );
   });
 
   test.each([
     ['sends piece 1 of 3 of the snapshot up to index 40 to node 3 (term 2)', chunk(snapshot, 0, 1)],
-    ['sends a progress report on the snapshot up to index 40 to node 3 (it has 1 piece)', received({ index: 40, received: 1 })],
+    [
+      'sends a progress report on the snapshot up to index 40 to node 3 (it has 1 piece)',
+      received({ index: 40, received: 1 }),
+    ],
     ['sends a request for an immediate election to node 3 (term 2)', { type: 'timeoutNow', term: 2, leader: 1 }],
     ['sends a request for a read index to node 3', { type: 'readIndex', term: 2, ordinal: 7 }],
     ['sends read index 9 to node 3', { type: 'readIndexReply', term: 2, ordinal: 7, readIndex: 9 }],

@@ -25,8 +25,10 @@ import { expectSame } from '../../support/same.ts';
 
 const SEEDS = Array.from({ length: 40 }, (_, i) => i + 1);
 
-test('correct Raft violates nothing under faults, no checker gives up, and the paper\'s goals are reached', () => {
-  const expected = new History([], [ElectionGoals, ReplicationGoals, CrashGoals]).checks.goals.flatMap(({ reached }) => Object.keys(reached));
+test("correct Raft violates nothing under faults, no checker gives up, and the paper's goals are reached", () => {
+  const expected = new History([], [ElectionGoals, ReplicationGoals, CrashGoals]).checks.goals.flatMap(({ reached }) =>
+    Object.keys(reached),
+  );
   const reached = new Map<string, number>();
   for (const seed of SEEDS) {
     const { inspection } = runRaft(seed);
@@ -38,7 +40,9 @@ test('correct Raft violates nothing under faults, no checker gives up, and the p
   }
   // These need a plan that aims at them.
   const rare = [
-    'leader-of-an-old-term-crowned-late', 'uncommitted-majority-entry-overwritten', 'vote-given-to-a-stranger',
+    'leader-of-an-old-term-crowned-late',
+    'uncommitted-majority-entry-overwritten',
+    'vote-given-to-a-stranger',
     'next-index-below-what-a-follower-has',
     'damaged-disk-refused',
   ];
@@ -66,7 +70,9 @@ test('in drawn Plans, with snapshots and changes of membership, the view of a no
 
 function observeRaft(checks: Checks): Observer<Raft> {
   return observe(raftContract, {
-    facts: checks.facts, prefixHashOf: (index, term) => checks.ghosts.prefixHash(index, term), settled: () => checks.settled(),
+    facts: checks.facts,
+    prefixHashOf: (index, term) => checks.ghosts.prefixHash(index, term),
+    settled: () => checks.settled(),
   });
 }
 
@@ -86,12 +92,16 @@ test('after every step the view of a node equals the node', () => {
   for (const seed of SEEDS.slice(0, 2)) {
     const { checks, views } = collecting();
     const observer = observeRaft(checks);
-    runRaft(seed, createRaft(rules), followedBy(observer, (node, state) => {
-      steps++;
-      const view = views.get(node);
-      const base = view?.log.prefixHashAt(view.log.firstIndex - 1) ?? 0;
-      expectSame(view && naiveView(view), naiveState(state, base));
-    }));
+    runRaft(
+      seed,
+      createRaft(rules),
+      followedBy(observer, (node, state) => {
+        steps++;
+        const view = views.get(node);
+        const base = view?.log.prefixHashAt(view.log.firstIndex - 1) ?? 0;
+        expectSame(view && naiveView(view), naiveState(state, base));
+      }),
+    );
   }
   expect(steps).toBeGreaterThan(2_000);
 });
@@ -111,15 +121,16 @@ test('a step is told with the term and the indexes that its node had after its p
     },
   });
   const inspection: Inspection = { observer: observeRaft(checks), violations: [], unknowns: [], goals: () => ({}) };
-  run(drawCase(raftSystem, present(findProfile(raftSystem, 'snapshots'), 'a profile'), 1, 'end', {}), { ...raftSystem, inspect: () => inspection });
+  run(drawCase(raftSystem, present(findProfile(raftSystem, 'snapshots'), 'a profile'), 1, 'end', {}), {
+    ...raftSystem,
+    inspect: () => inspection,
+  });
   expect(told).toEqual(expected);
   expect([...last.values()].some((values) => values.every((value) => value > 0))).toBe(true);
 });
 
 /** The observer, and then a look at the node, after each step and boot. */
-function followedBy(
-  observer: Observer<Raft>, look: (node: number, state: RaftState) => void,
-): Observer<Raft> {
+function followedBy(observer: Observer<Raft>, look: (node: number, state: RaftState) => void): Observer<Raft> {
   return {
     ...observer,
     booted(node, state, recovered) {
@@ -168,18 +179,27 @@ function sends(effect: Effect<Raft>, type: string): boolean {
 
 /** What hangs on a write that answers `type` does not wait for it. */
 function early(type: string): Protocol<Raft> {
-  return rewriting((effect) => effect.type === 'persist' && sends(effect, type)
-    ? [{ ...effect, then: [] }, ...effect.then] : [effect]);
+  return rewriting((effect) =>
+    effect.type === 'persist' && sends(effect, type) ? [{ ...effect, then: [] }, ...effect.then] : [effect],
+  );
 }
 
-const forgetsVotes = rewriting((effect) => effect.type !== 'persist' ? [effect] : [{
-  ...effect,
-  delta: effect.delta.map((record) => record.type === 'hardState' ? { ...record, votedFor: null } : record),
-}]);
+const forgetsVotes = rewriting((effect) =>
+  effect.type !== 'persist'
+    ? [effect]
+    : [
+        {
+          ...effect,
+          delta: effect.delta.map((record) => (record.type === 'hardState' ? { ...record, votedFor: null } : record)),
+        },
+      ],
+);
 
-const forgetsTerms = rewriting((effect) => effect.type !== 'persist' ? [effect] : [{
-  ...effect, delta: effect.delta.filter((record) => record.type !== 'hardState'),
-}]);
+const forgetsTerms = rewriting((effect) =>
+  effect.type !== 'persist'
+    ? [effect]
+    : [{ ...effect, delta: effect.delta.filter((record) => record.type !== 'hardState') }],
+);
 
 /** Raft that changes a node's state after each step, given what it was before. */
 function meddling(meddle: (state: RaftState, before: readonly [number, number][]) => void): Protocol<Raft> {
@@ -218,44 +238,94 @@ function broken(change: Partial<Rules>): Protocol<Raft> {
 }
 
 test.each<[string, Protocol<Raft>, readonly string[]]>([
-  ['an acknowledgement before the sync', early('appendEntriesReply'), ['persist-before-send/entry-not-durable[acknowledge]']],
+  [
+    'an acknowledgement before the sync',
+    early('appendEntriesReply'),
+    ['persist-before-send/entry-not-durable[acknowledge]'],
+  ],
   ['a vote before the sync', early('requestVoteReply'), ['persist-before-send/vote-not-durable[grant]']],
   ['a vote that is not persisted', forgetsVotes, ['persist-before-send/vote-not-written[grant]']],
-  ['commitment of older terms by counting', broken({ mayCommit: () => true }), ['commit-is-justified/entry-of-older-term[commit]']],
-  ['a leader that counts its unsynced entries', broken({ ownMatchIndex: ({ log }) => log.lastIndex }),
-    ['commit-is-justified/not-on-a-quorum[commit]']],
-  ['votes for stale logs', broken({ isLogUpToDate: () => true }),
-    ['leader-completeness/committed-entry-missing[becomeLeader]', 'state-machine-safety/entries-differ[apply]']],
-  ['half a majority', broken({ quorum: (voters) => Math.ceil(voters / 2) }),
-    ['one-vote-per-term/no-quorum[becomeLeader]', 'commit-is-justified/not-on-a-quorum[commit]']],
+  [
+    'commitment of older terms by counting',
+    broken({ mayCommit: () => true }),
+    ['commit-is-justified/entry-of-older-term[commit]'],
+  ],
+  [
+    'a leader that counts its unsynced entries',
+    broken({ ownMatchIndex: ({ log }) => log.lastIndex }),
+    ['commit-is-justified/not-on-a-quorum[commit]'],
+  ],
+  [
+    'votes for stale logs',
+    broken({ isLogUpToDate: () => true }),
+    ['leader-completeness/committed-entry-missing[becomeLeader]', 'state-machine-safety/entries-differ[apply]'],
+  ],
+  [
+    'half a majority',
+    broken({ quorum: (voters) => Math.ceil(voters / 2) }),
+    ['one-vote-per-term/no-quorum[becomeLeader]', 'commit-is-justified/not-on-a-quorum[commit]'],
+  ],
   ['votes counted by message', broken({ isNewVote: () => true }), ['one-vote-per-term/no-quorum[becomeLeader]']],
-  ['a match that may fall', broken({ matchIndexOnSuccess: (_progress, reply) => reply.matchIndex }),
-    ['replication-progress/match-fell[progress]']],
-  ['a match taken from nextIndex', broken({ matchIndexOnSuccess: ({ nextIndex }) => nextIndex - 1 }),
-    ['replication-progress/match-never-held[progress]', 'commit-is-justified/not-on-a-quorum[commit]']],
-  ['truncation without a conflict', broken({
-    findConflict: (log, request) => request.prevLogIndex < log.lastIndex ? request.prevLogIndex + 1 : 0,
-  }), ['committed-is-for-ever/committed-entry-dropped[truncate]']],
-  ['a prev check by index alone', broken({ hasMatchingPrev: (log, { prevLogIndex }) => prevLogIndex <= log.lastIndex }),
-    ['log-matching/prefixes-differ[append]']],
-  ['entries of a deposed leader', broken({ acceptsAppendEntries: () => true }), ['role-changes/wrong-leader-named[follow]']],
-  ['a leader that steps down with a quorum', broken({ isInContact: () => false }),
-    ['role-changes/stepped-down-with-a-quorum[follower]']],
-  ['a leader that waits for half of CheckQuorum\'s time', broken({
-    isInContact: (state, follower) => rules.isInContact({ ...state, nowUs: state.nowUs + 150_000 }, follower),
-  }), ['role-changes/stepped-down-with-a-quorum[follower]']],
-  ['a commit index that may fall', broken({ commitIndexOnFollower: (_state, commit, last) => Math.min(commit, last) }),
-    ['index-order/commit-fell[step]']],
-  ['a term that is not persisted', forgetsTerms,
-    ['monotonic-log-terms/term-not-reached[boot]', 'persist-before-send/vote-not-written[grant]']],
+  [
+    'a match that may fall',
+    broken({ matchIndexOnSuccess: (_progress, reply) => reply.matchIndex }),
+    ['replication-progress/match-fell[progress]'],
+  ],
+  [
+    'a match taken from nextIndex',
+    broken({ matchIndexOnSuccess: ({ nextIndex }) => nextIndex - 1 }),
+    ['replication-progress/match-never-held[progress]', 'commit-is-justified/not-on-a-quorum[commit]'],
+  ],
+  [
+    'truncation without a conflict',
+    broken({ findConflict: (log, request) => (request.prevLogIndex < log.lastIndex ? request.prevLogIndex + 1 : 0) }),
+    ['committed-is-for-ever/committed-entry-dropped[truncate]'],
+  ],
+  [
+    'a prev check by index alone',
+    broken({ hasMatchingPrev: (log, { prevLogIndex }) => prevLogIndex <= log.lastIndex }),
+    ['log-matching/prefixes-differ[append]'],
+  ],
+  [
+    'entries of a deposed leader',
+    broken({ acceptsAppendEntries: () => true }),
+    ['role-changes/wrong-leader-named[follow]'],
+  ],
+  [
+    'a leader that steps down with a quorum',
+    broken({ isInContact: () => false }),
+    ['role-changes/stepped-down-with-a-quorum[follower]'],
+  ],
+  [
+    "a leader that waits for half of CheckQuorum's time",
+    broken({
+      isInContact: (state, follower) => rules.isInContact({ ...state, nowUs: state.nowUs + 150_000 }, follower),
+    }),
+    ['role-changes/stepped-down-with-a-quorum[follower]'],
+  ],
+  [
+    'a commit index that may fall',
+    broken({ commitIndexOnFollower: (_state, commit, last) => Math.min(commit, last) }),
+    ['index-order/commit-fell[step]'],
+  ],
+  [
+    'a term that is not persisted',
+    forgetsTerms,
+    ['monotonic-log-terms/term-not-reached[boot]', 'persist-before-send/vote-not-written[grant]'],
+  ],
   ['a leader that rewrites its own log', rewritesItsLog, ['leader-append-only/leader-truncated[truncate]']],
   ['a vote that suffices', broken({ quorum: () => 1 }), ['election-safety/two-leaders-in-one-term[becomeLeader]']],
   ['a leader that never stops probing', neverReplicates, ['liveness-after-heal/still-probing[end]']],
-  ['a deposed leader that answers for its successor', answersWhenDeposed,
-    ['no-acknowledged-write-lost/answered-another-operation[reply]']],
-  ['timeouts without luck', broken({
-    electionTimeout: ({ electionTimeoutMinUs: fixed }) => ({ minUs: fixed, maxUs: fixed }),
-  }), ['liveness-after-heal/no-stable-leader[end]']],
+  [
+    'a deposed leader that answers for its successor',
+    answersWhenDeposed,
+    ['no-acknowledged-write-lost/answered-another-operation[reply]'],
+  ],
+  [
+    'timeouts without luck',
+    broken({ electionTimeout: ({ electionTimeoutMinUs: fixed }) => ({ minUs: fixed, maxUs: fixed }) }),
+    ['liveness-after-heal/no-stable-leader[end]'],
+  ],
 ])('%s is found', (_name, raft, expected) => {
   const signatures = new Set<string>();
   for (let seed = 1; seed <= 150 && !expected.every((each) => signatures.has(each)); seed++) {

@@ -14,7 +14,13 @@ const committed = new Set();
 const copy = (value) => JSON.parse(JSON.stringify(value));
 
 for (const address of addresses) {
-  const raft = new Raft(address, { Log, adapter: () => new Memory(), 'heartbeat': '10 ms', 'election min': '150 ms', 'election max': '300 ms' });
+  const raft = new Raft(address, {
+    Log,
+    'adapter': () => new Memory(),
+    'heartbeat': '10 ms',
+    'election min': '150 ms',
+    'election max': '300 ms',
+  });
   for (const other of addresses) {
     if (other === address) continue;
     raft.join(other, async (packet, done) => {
@@ -27,7 +33,9 @@ for (const address of addresses) {
       });
     });
   }
-  raft.on('commit', ({ id }) => { committed.add(id); });
+  raft.on('commit', ({ id }) => {
+    committed.add(id);
+  });
   raft.on('error', () => {});
   nodes.set(address, raft);
 }
@@ -43,5 +51,7 @@ await sleep(500);
 const logs = await Promise.all(Array.from(nodes.values(), ({ log }) => log.getEntriesAfter(0)));
 const holders = (id) => logs.filter((entries) => entries.some(({ command }) => command.id === id)).length;
 console.log(`committed: ${committed.size} of 50 entries`);
-console.log(`committed, but missing on a majority: ${[...committed].filter((id) => holders(id) < 2).join(', ') || 'none'}`);
+console.log(
+  `committed, but missing on a majority: ${[...committed].filter((id) => holders(id) < 2).join(', ') || 'none'}`,
+);
 process.exit(0);

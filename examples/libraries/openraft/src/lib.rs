@@ -54,7 +54,11 @@ fn start(host: Host, start: Start) -> Box<dyn Node> {
     let (storage, network) = (Storage::new(host.clone(), &start), Network::new(host.clone()));
     let raft = Rc::new(OnceCell::new());
     let mut node = OpenraftNode {
-        id, executor: Executor::new(host.clone()), storage: storage.clone(), network: network.clone(), raft: raft.clone(),
+        id,
+        executor: Executor::new(host.clone()),
+        storage: storage.clone(),
+        network: network.clone(),
+        raft: raft.clone(),
         host: host.clone(),
     };
     // Openraft looks at its clock at regular intervals. If all nodes started at the same time, they would always do it at the same

@@ -74,7 +74,8 @@ impl Network {
 
     /// Answers a call of another node, or ends one of this node.
     pub async fn receive(self, raft: Raft, from: u64, body: Vec<u8>) {
-        let (call, message): (u64, Message) = postcard::from_bytes(&body).expect("it comes from a node of this version");
+        let (call, message): (u64, Message) =
+            postcard::from_bytes(&body).expect("it comes from a node of this version");
         match message {
             Message::RequestVote(request) => {
                 let VoteRequest { vote, last_log_id } = request;
@@ -135,7 +136,11 @@ impl RaftNetworkFactory<Types> for Network {
 }
 
 impl RaftNetwork<Types> for Connection {
-    async fn append_entries(&mut self, request: AppendEntriesRequest<Types>, _: RPCOption) -> Called<AppendEntriesResponse<u64>> {
+    async fn append_entries(
+        &mut self,
+        request: AppendEntriesRequest<Types>,
+        _: RPCOption,
+    ) -> Called<AppendEntriesResponse<u64>> {
         let mut about = About::new(MessageType::AppendEntries, request.vote.leader_id.term);
         about.entry_count = request.entries.len();
         about.last_entry_term = request.entries.last().map_or(0, |entry| entry.log_id.leader_id.term);

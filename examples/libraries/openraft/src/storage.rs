@@ -9,8 +9,8 @@ use std::rc::Rc;
 
 use openraft::storage::{LogFlushed, RaftLogStorage};
 use openraft::{
-    CommittedLeaderId, EntryPayload, LeaderId, LogState, Membership, OptionalSend, RaftLogReader, SnapshotMeta, StorageError,
-    StoredMembership,
+    CommittedLeaderId, EntryPayload, LeaderId, LogState, Membership, OptionalSend, RaftLogReader, SnapshotMeta,
+    StorageError, StoredMembership,
 };
 use tokio::sync::{oneshot, watch};
 use whitewater::{Host, Role, Start, Status};
@@ -48,7 +48,8 @@ impl Storage {
         });
         let purged = start.snapshot.as_ref().map(log_id);
         let entries = purged.is_none().then_some(first).into_iter().chain(later);
-        let status = Status { term: start.term, vote: start.vote, role: Role::Follower, leader: None, commit: start.commit };
+        let status =
+            Status { term: start.term, vote: start.vote, role: Role::Follower, leader: None, commit: start.commit };
         let storage = Storage(Rc::new(Disk {
             host,
             id: start.id,
@@ -119,7 +120,10 @@ fn log_id(entry: &whitewater::Entry) -> LogId {
 }
 
 impl RaftLogReader<Types> for Storage {
-    async fn try_get_log_entries<R: RangeBounds<u64> + Clone + Debug + OptionalSend>(&mut self, range: R) -> Stored<Vec<Entry>> {
+    async fn try_get_log_entries<R: RangeBounds<u64> + Clone + Debug + OptionalSend>(
+        &mut self,
+        range: R,
+    ) -> Stored<Vec<Entry>> {
         Ok(self.0.log.borrow().range(range).map(|(_, entry)| entry.clone()).collect())
     }
 }
@@ -178,7 +182,11 @@ impl RaftLogStorage<Types> for Storage {
         Ok(last.or(self.0.purged.get()))
     }
 
-    async fn append<I: IntoIterator<Item = Entry> + OptionalSend>(&mut self, entries: I, flushed: LogFlushed<Types>) -> Stored<()>
+    async fn append<I: IntoIterator<Item = Entry> + OptionalSend>(
+        &mut self,
+        entries: I,
+        flushed: LogFlushed<Types>,
+    ) -> Stored<()>
     where
         I::IntoIter: OptionalSend,
     {
@@ -203,7 +211,8 @@ impl RaftLogStorage<Types> for Storage {
     /// On the disk, the snapshot replaces these entries. Openraft may call this before the state machine has saved it.
     async fn purge(&mut self, last: LogId) -> Stored<()> {
         let mut snapshot = self.0.snapshot.subscribe();
-        let is_saved = |saved: &Option<Snapshot>| saved.as_ref().is_some_and(|saved| saved.meta.last_log_id >= Some(last));
+        let is_saved =
+            |saved: &Option<Snapshot>| saved.as_ref().is_some_and(|saved| saved.meta.last_log_id >= Some(last));
         snapshot.wait_for(is_saved).await.expect("the storage exists as long as openraft");
         let later = self.0.log.borrow_mut().split_off(&(last.index + 1));
         self.0.log.replace(later);

@@ -28,7 +28,12 @@ use storage::Disk;
 whitewater::export!(Library {
     name: "raft-rs",
     start: |host, start| Box::new(RaftNode::start(host, start)),
-    features: features::READS | features::LEASES | features::CAMPAIGN | features::TRANSFER | features::SNAPSHOTS | MEMBERSHIP,
+    features: features::READS
+        | features::LEASES
+        | features::CAMPAIGN
+        | features::TRANSFER
+        | features::SNAPSHOTS
+        | MEMBERSHIP,
     ..Library::default()
 });
 
@@ -69,7 +74,8 @@ impl RaftNode {
         let election_ticks = settings.election_ticks;
         let raft = ready::create(&config, Disk::recover(start), &host);
         let attempts = std::env::var_os("NEW_CONTEXTS").map(|_| 0);
-        let mut node = RaftNode { host, raft, election_ticks, attempts, unwritten: VecDeque::new(), snapshots: BTreeMap::new() };
+        let mut node =
+            RaftNode { host, raft, election_ticks, attempts, unwritten: VecDeque::new(), snapshots: BTreeMap::new() };
         node.proceed();
         node
     }
@@ -159,7 +165,13 @@ impl Node for RaftNode {
             StateRole::Candidate => Role::Candidate,
             StateRole::Leader => Role::Leader,
         };
-        Status { term: raft.term, vote: some(raft.vote), role, leader: some(raft.leader_id), commit: raft.raft_log.committed }
+        Status {
+            term: raft.term,
+            vote: some(raft.vote),
+            role,
+            leader: some(raft.leader_id),
+            commit: raft.raft_log.committed,
+        }
     }
 
     fn tick(&mut self) {

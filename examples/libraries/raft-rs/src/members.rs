@@ -38,7 +38,10 @@ impl RaftNode {
         self.raft.mut_store().use_members(state);
         // The library relies on its user to shut down a leader that was removed.
         let raft = &mut self.raft.raft;
-        if raft.state == StateRole::Leader && !members.voters.contains(&raft.id) && !members.old_voters.contains(&raft.id) {
+        if raft.state == StateRole::Leader
+            && !members.voters.contains(&raft.id)
+            && !members.old_voters.contains(&raft.id)
+        {
             raft.become_follower(raft.term, 0);
         }
     }
@@ -61,5 +64,9 @@ fn members_of(state: &ConfState) -> Members {
         nodes.sort_unstable();
         nodes
     };
-    Members { voters: sorted(&state.voters), old_voters: sorted(&state.voters_outgoing), learners: sorted(&state.learners) }
+    Members {
+        voters: sorted(&state.voters),
+        old_voters: sorted(&state.voters_outgoing),
+        learners: sorted(&state.learners),
+    }
 }

@@ -127,7 +127,10 @@ impl Storage for Disk {
         if index == compacted {
             return Ok(self.snapshot.get_metadata().term);
         }
-        self.entries.get((index - compacted - 1) as usize).map(|entry| entry.term).ok_or(Error::Store(StorageError::Unavailable))
+        self.entries
+            .get((index - compacted - 1) as usize)
+            .map(|entry| entry.term)
+            .ok_or(Error::Store(StorageError::Unavailable))
     }
 
     fn first_index(&self) -> Result<u64> {

@@ -70,7 +70,11 @@ export function asyncHooks(): unknown {
   useFrames();
   const hook = { enable: () => hook, disable: () => hook };
   return {
-    AsyncLocalStorage, AsyncResource, createHook: () => hook, executionAsyncId: () => 1, triggerAsyncId: () => 0,
+    AsyncLocalStorage,
+    AsyncResource,
+    createHook: () => hook,
+    executionAsyncId: () => 1,
+    triggerAsyncId: () => 0,
     executionAsyncResource: () => ({}),
   };
 }

@@ -23,13 +23,35 @@ export function boot(host: Host, usesStreams: boolean): Guest {
   return {
     run(program, isModule, isLibrary) {
       if (isLibrary) state.pending++;
-      const run = (): void => { awaitMain(program(moduleNamed, requireModule, module, module.exports)); };
-      turn(() => { runCallback(isModule ? () => { Promise.resolve().then(run).catch(hooks.onError); } : run); });
+      const run = (): void => {
+        awaitMain(program(moduleNamed, requireModule, module, module.exports));
+      };
+      turn(() => {
+        runCallback(
+          isModule
+            ? () => {
+                Promise.resolve().then(run).catch(hooks.onError);
+              }
+            : run,
+        );
+      });
     },
-    read: (input) => { turn(() => { runCallback(() => { receive(input); }); }); },
-    wake: () => { turn(runDueTimers); },
+    read: (input) => {
+      turn(() => {
+        runCallback(() => {
+          receive(input);
+        });
+      });
+    },
+    wake: () => {
+      turn(runDueTimers);
+    },
     startNode: (nodeHost) => startNode(module.exports, nodeHost),
-    get wakeAtUs() { return state.exitCode === null ? nextDueUs() : Infinity; },
-    get exitCode() { return state.exitCode; },
+    get wakeAtUs() {
+      return state.exitCode === null ? nextDueUs() : Infinity;
+    },
+    get exitCode() {
+      return state.exitCode;
+    },
   };
 }

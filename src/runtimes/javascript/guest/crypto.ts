@@ -17,7 +17,9 @@ function fill<T extends ArrayBufferView | ArrayBuffer>(target: T): T {
 /** Returns the value, or passes it to the callback. */
 function either<T>(value: T, done: Done<T> | undefined): T | undefined {
   if (done === undefined) return value;
-  addCompleted(() => { done(null, value); });
+  addCompleted(() => {
+    done(null, value);
+  });
   return undefined;
 }
 
@@ -35,7 +37,13 @@ function randomUUID(): string {
 
 function randomInt(first: number, second?: number | Done<number>, done?: Done<number>): number | undefined {
   const [min, max] = typeof second === 'number' ? [first, second] : [0, first];
-  if (!(max > min)) throw Object.assign(new RangeError(`The value of "max" is out of range. It must be greater than the value of "min" (${min}). Received ${max}`), { code: 'ERR_OUT_OF_RANGE' });
+  if (!(max > min))
+    throw Object.assign(
+      new RangeError(
+        `The value of "max" is out of range. It must be greater than the value of "min" (${min}). Received ${max}`,
+      ),
+      { code: 'ERR_OUT_OF_RANGE' },
+    );
   const value = min + Math.floor(((host.random() * 2 ** 21 + (host.random() >>> 11)) / 2 ** 53) * (max - min));
   return either(value, typeof second === 'function' ? second : done);
 }
@@ -84,7 +92,10 @@ function timingSafeEqual(a: ArrayBufferView, b: ArrayBufferView): boolean {
   return bytes.every((byte, i) => byte === other[i]);
 }
 
-async function digest(algorithm: string | { readonly name: string }, data: ArrayBufferView | ArrayBuffer): Promise<ArrayBuffer> {
+async function digest(
+  algorithm: string | { readonly name: string },
+  data: ArrayBufferView | ArrayBuffer,
+): Promise<ArrayBuffer> {
   const name = (typeof algorithm === 'string' ? algorithm : algorithm.name).replace('-', '');
   return Uint8Array.from(new Hash(name, null).update(data).bytes()).buffer;
 }
@@ -92,12 +103,21 @@ async function digest(algorithm: string | { readonly name: string }, data: Array
 export function cryptoModule(): unknown {
   const webcrypto = { getRandomValues: fill, randomUUID, subtle: { digest } };
   return Object.assign(unavailable('crypto'), {
-    randomBytes, pseudoRandomBytes: randomBytes, randomUUID, randomInt, timingSafeEqual, webcrypto,
-    getRandomValues: fill, subtle: webcrypto.subtle,
-    randomFillSync: fill, randomFill: <T extends ArrayBufferView>(target: T, done: Done<T>) => either(fill(target), done),
+    randomBytes,
+    pseudoRandomBytes: randomBytes,
+    randomUUID,
+    randomInt,
+    timingSafeEqual,
+    webcrypto,
+    getRandomValues: fill,
+    subtle: webcrypto.subtle,
+    randomFillSync: fill,
+    randomFill: <T extends ArrayBufferView>(target: T, done: Done<T>) => either(fill(target), done),
     createHash: (algorithm: string) => new Hash(algorithm, null),
     createHmac: (algorithm: string, key: Data) => new Hash(algorithm, toBytes(key)),
-    hash: (algorithm: string, data: Data, encoding: BufferEncoding = 'hex') => new Hash(algorithm, null).update(data).digest(encoding),
-    getHashes: () => ['md5', 'sha1', 'sha256', 'sha512'], constants: {},
+    hash: (algorithm: string, data: Data, encoding: BufferEncoding = 'hex') =>
+      new Hash(algorithm, null).update(data).digest(encoding),
+    getHashes: () => ['md5', 'sha1', 'sha256', 'sha512'],
+    constants: {},
   });
 }

@@ -34,10 +34,17 @@ export function installDate(): void {
     if (part !== 'Day') define(`set${part}`, Reflect.get(prototype, `setUTC${part}`));
   }
   define('getTimezoneOffset', () => 0);
-  define('toString', function toString(this: Date) { return textOf(this, (day, time) => `${day} ${time}`); });
-  define('toDateString', function toDateString(this: Date) { return textOf(this, (day) => day); });
-  define('toTimeString', function toTimeString(this: Date) { return textOf(this, (_day, time) => time); });
-  for (const name of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString']) define(name, inUtc(Reflect.get(prototype, name)));
+  define('toString', function toString(this: Date) {
+    return textOf(this, (day, time) => `${day} ${time}`);
+  });
+  define('toDateString', function toDateString(this: Date) {
+    return textOf(this, (day) => day);
+  });
+  define('toTimeString', function toTimeString(this: Date) {
+    return textOf(this, (_day, time) => time);
+  });
+  for (const name of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'])
+    define(name, inUtc(Reflect.get(prototype, name)));
   const replaced = makeDate();
   define('constructor', replaced);
   Object.defineProperty(globalThis, 'Date', { value: replaced, writable: true, configurable: true, enumerable: false });
@@ -53,7 +60,11 @@ function makeDate(): unknown {
   Object.defineProperty(VirtualDate, 'name', { value: 'Date' });
   Object.defineProperty(VirtualDate, 'length', { value: 7 });
   VirtualDate.prototype = RealDate.prototype;
-  return Object.assign(VirtualDate, { now: nowMs, parse: (text: unknown) => parseAsUtc(String(text)), UTC: RealDate.UTC });
+  return Object.assign(VirtualDate, {
+    now: nowMs,
+    parse: (text: unknown) => parseAsUtc(String(text)),
+    UTC: RealDate.UTC,
+  });
 }
 
 function timeOf(given: readonly unknown[]): unknown {
@@ -79,7 +90,9 @@ function textOf(date: Date, join: (day: string, time: string) => string): string
 
 function inUtc(original: unknown): unknown {
   return function localized(this: Date, locales?: unknown, options?: object): unknown {
-    return typeof original === 'function' ? Reflect.apply(original, this, [locales, { timeZone: 'UTC', ...options }]) : '';
+    return typeof original === 'function'
+      ? Reflect.apply(original, this, [locales, { timeZone: 'UTC', ...options }])
+      : '';
   };
 }
 
@@ -91,6 +104,7 @@ function installTimeZone(): void {
   DateTimeFormat.prototype = Original.prototype;
   Object.defineProperty(Intl, 'DateTimeFormat', {
     value: Object.assign(DateTimeFormat, { supportedLocalesOf: Original.supportedLocalesOf.bind(Original) }),
-    writable: true, configurable: true,
+    writable: true,
+    configurable: true,
   });
 }

@@ -32,7 +32,9 @@ function on(emitter: EventEmitter, event: string | symbol, options: Options = {}
   emitter.on(event, onEvent);
   if (event !== 'error') emitter.on('error', onError);
   for (const name of options.close ?? []) emitter.once(name, stop);
-  options.signal?.addEventListener('abort', () => { onError(aborted(options.signal)); });
+  options.signal?.addEventListener('abort', () => {
+    onError(aborted(options.signal));
+  });
   async function* iterate(): AsyncGenerator<unknown[], undefined> {
     try {
       for (;;) {
@@ -40,7 +42,10 @@ function on(emitter: EventEmitter, event: string | symbol, options: Options = {}
         if (next !== undefined) yield next;
         else if (errors.length > 0) throw errors.shift();
         else if (isOver) return undefined;
-        else await new Promise<void>((resolve) => { wake = resolve; });
+        else
+          await new Promise<void>((resolve) => {
+            wake = resolve;
+          });
       }
     } finally {
       stop();
@@ -58,9 +63,21 @@ async function once(emitter: EventEmitter, event: string | symbol, { signal }: O
       signal?.removeEventListener('abort', onAbort);
       end();
     };
-    const onEvent = (...given: unknown[]): void => { settle(() => { resolve(given); }); };
-    const onError = (error: unknown): void => { settle(() => { reject(asError(error)); }); };
-    const onAbort = (): void => { settle(() => { reject(aborted(signal)); }); };
+    const onEvent = (...given: unknown[]): void => {
+      settle(() => {
+        resolve(given);
+      });
+    };
+    const onError = (error: unknown): void => {
+      settle(() => {
+        reject(asError(error));
+      });
+    };
+    const onAbort = (): void => {
+      settle(() => {
+        reject(aborted(signal));
+      });
+    };
     emitter.once(event, onEvent);
     if (event !== 'error') emitter.once('error', onError);
     signal?.addEventListener('abort', onAbort, { once: true });
@@ -74,19 +91,34 @@ function asError(error: unknown): Error {
 
 /** Node.js says so, whatever the reason of the signal is. */
 function aborted(signal: AbortSignal | undefined): Error {
-  return Object.assign(new Error('The operation was aborted', { cause: signal?.reason }), { name: 'AbortError', code: 'ABORT_ERR' });
+  return Object.assign(new Error('The operation was aborted', { cause: signal?.reason }), {
+    name: 'AbortError',
+    code: 'ABORT_ERR',
+  });
 }
 
 function addAbortListener(signal: AbortSignal, listener: Listener): Disposable {
-  if (signal.aborted) queueMicrotask(() => { listener(); });
+  if (signal.aborted)
+    queueMicrotask(() => {
+      listener();
+    });
   else signal.addEventListener('abort', listener, { once: true });
-  return { [Symbol.dispose]: () => { signal.removeEventListener('abort', listener); } };
+  return {
+    [Symbol.dispose]: () => {
+      signal.removeEventListener('abort', listener);
+    },
+  };
 }
 
 export function eventsModule(): unknown {
   return Object.assign(EventEmitter, {
-    on, once, addAbortListener, errorMonitor: Symbol('events.errorMonitor'), captureRejectionSymbol: Symbol.for('nodejs.rejection'),
-    captureRejections: false, getEventListeners: (emitter: EventEmitter, event: string) => emitter.listeners(event),
+    on,
+    once,
+    addAbortListener,
+    errorMonitor: Symbol('events.errorMonitor'),
+    captureRejectionSymbol: Symbol.for('nodejs.rejection'),
+    captureRejections: false,
+    getEventListeners: (emitter: EventEmitter, event: string) => emitter.listeners(event),
     setMaxListeners: (count: number, ...emitters: EventEmitter[]) => {
       for (const emitter of emitters) emitter.setMaxListeners(count);
     },

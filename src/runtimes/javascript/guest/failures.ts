@@ -17,7 +17,9 @@ const then: unknown = Reflect.get(Promise.prototype, 'then');
 const main = { isUnsettled: false };
 
 export function watch(process: Emitter): void {
-  hooks.onError = (error) => { fail(process, error, 'uncaughtException'); };
+  hooks.onError = (error) => {
+    fail(process, error, 'uncaughtException');
+  };
   hooks.onRejections = () => reportRejections(process);
   hooks.onIdle = () => {
     process.emit('beforeExit', Number(process.exitCode ?? 0));
@@ -29,7 +31,9 @@ export function watch(process: Emitter): void {
 export function awaitMain(promise: unknown): void {
   if (!(promise instanceof Promise)) return;
   main.isUnsettled = true;
-  const settled = (): void => { main.isUnsettled = false; };
+  const settled = (): void => {
+    main.isUnsettled = false;
+  };
   promise.then(settled, (error: unknown) => {
     settled();
     if (state.exitCode === null) hooks.onError(error);
@@ -84,7 +88,13 @@ function reportRejections(process: Emitter): boolean {
   host.unobserved(() => {
     for (let i = 0; i < promises.length; i++) {
       const promise = promises[i];
-      if (typeof then === 'function') Reflect.apply(then, promise, [undefined, (reason: unknown) => { rejections.push({ reason, promise }); }]);
+      if (typeof then === 'function')
+        Reflect.apply(then, promise, [
+          undefined,
+          (reason: unknown) => {
+            rejections.push({ reason, promise });
+          },
+        ]);
     }
     host.settle();
   });
@@ -99,7 +109,9 @@ function reportRejections(process: Emitter): boolean {
 /** As Node.js does, an error is reported itself, and anything else in an error that says what happened. */
 function rejectionError(reason: unknown): unknown {
   if (reason === exitSignal || reason instanceof Error) return reason;
-  const error = new Error('This error originated either by throwing inside of an async function without a catch block, '
-    + `or by rejecting a promise which was not handled with .catch(). The promise rejected with the reason "${inspect(reason)}".`);
+  const error = new Error(
+    'This error originated either by throwing inside of an async function without a catch block, ' +
+      `or by rejecting a promise which was not handled with .catch(). The promise rejected with the reason "${inspect(reason)}".`,
+  );
   return Object.assign(error, { name: 'UnhandledPromiseRejection', code: 'ERR_UNHANDLED_REJECTION' });
 }

@@ -20,12 +20,27 @@ function asText(value: unknown): string {
 
 function formatted(mark: string, value: unknown): string {
   switch (mark) {
-    case '%s': return typeof value === 'object' && value !== null ? inspect(value, { depth: 0 }) : typeof value === 'bigint' ? `${value}n` : String(value);
-    case '%d': return typeof value === 'bigint' ? `${value}n` : typeof value === 'object' ? 'NaN' : String(Number(value));
-    case '%i': return typeof value === 'bigint' ? `${value}n` : typeof value === 'object' ? 'NaN' : String(Number.parseInt(asText(value), 10));
-    case '%f': return String(Number.parseFloat(asText(value)));
-    case '%j': return JSON.stringify(value);
-    case '%c': return '';
-    default: return inspect(value, { depth: mark === '%o' ? 4 : 2 });
+    case '%s':
+      return typeof value === 'object' && value !== null
+        ? inspect(value, { depth: 0 })
+        : typeof value === 'bigint'
+          ? `${value}n`
+          : String(value);
+    case '%d':
+      return typeof value === 'bigint' ? `${value}n` : typeof value === 'object' ? 'NaN' : String(Number(value));
+    case '%i':
+      return typeof value === 'bigint'
+        ? `${value}n`
+        : typeof value === 'object'
+          ? 'NaN'
+          : String(Number.parseInt(asText(value), 10));
+    case '%f':
+      return String(Number.parseFloat(asText(value)));
+    case '%j':
+      return JSON.stringify(value);
+    case '%c':
+      return '';
+    default:
+      return inspect(value, { depth: mark === '%o' ? 4 : 2 });
   }
 }

@@ -10,7 +10,12 @@ let isUsed = false;
 export function useFrames(): void {
   if (isUsed) return;
   isUsed = true;
-  host.followPromises(() => values, (frame) => { values = frame instanceof Map ? frame : NONE; });
+  host.followPromises(
+    () => values,
+    (frame) => {
+      values = frame instanceof Map ? frame : NONE;
+    },
+  );
 }
 
 export function valueFor(key: object): unknown {

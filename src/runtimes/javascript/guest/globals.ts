@@ -17,8 +17,8 @@ const LAZY: { readonly [name: string]: () => unknown } = {
 const FROM_MODULES: { readonly [module: string]: readonly string[] } = {
   'whitewater:web': ['AbortController', 'AbortSignal', 'DOMException', 'Event', 'EventTarget', 'CustomEvent', 'fetch'],
   'whitewater:text': ['TextEncoder', 'TextDecoder', 'atob', 'btoa'],
-  url: ['URL', 'URLSearchParams'],
-  perf_hooks: ['performance'],
+  'url': ['URL', 'URLSearchParams'],
+  'perf_hooks': ['performance'],
 };
 
 export function addGlobals(): void {
@@ -27,13 +27,24 @@ export function addGlobals(): void {
     Object.defineProperty(global, name, { value, writable: true, configurable: true, enumerable: false });
   };
   const values = {
-    global, process, setTimeout, setInterval, setImmediate, clearTimeout, clearInterval: clearTimeout,
-    clearImmediate, queueMicrotask,
+    global,
+    process,
+    setTimeout,
+    setInterval,
+    setImmediate,
+    clearTimeout,
+    clearInterval: clearTimeout,
+    clearImmediate,
+    queueMicrotask,
   };
   for (const [name, value] of Object.entries(values)) define(name, value);
   const lazy = (name: string, make: () => unknown): void => {
     Object.defineProperty(global, name, {
-      configurable: true, enumerable: false, set: (value: unknown) => { define(name, value); },
+      configurable: true,
+      enumerable: false,
+      set: (value: unknown) => {
+        define(name, value);
+      },
       get: () => {
         const value = make();
         define(name, value);
@@ -52,9 +63,13 @@ export function addGlobals(): void {
 }
 
 function queueMicrotask(callback: () => void): void {
-  Promise.resolve().then(callback).catch((error: unknown) => {
-    addTick(() => { throw error; });
-  });
+  Promise.resolve()
+    .then(callback)
+    .catch((error: unknown) => {
+      addTick(() => {
+        throw error;
+      });
+    });
 }
 
 class StrongRef {

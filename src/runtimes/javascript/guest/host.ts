@@ -36,7 +36,11 @@ export interface Host {
   encodeInto(text: string, target: Uint8Array): number;
   byteLength(text: string): number;
   /** Returns a decoder that continues where the last call ended, or null for an unknown encoding. */
-  decoder(label: string, isFatal: boolean, ignoresBom: boolean): ((bytes: Uint8Array, isStream: boolean) => string | null) | null;
+  decoder(
+    label: string,
+    isFatal: boolean,
+    ignoresBom: boolean,
+  ): ((bytes: Uint8Array, isStream: boolean) => string | null) | null;
   /** Returns hexadecimal digits, or null for an unknown algorithm. With a key, it is an HMAC. */
   hash(algorithm: string, key: Uint8Array | null, bytes: Uint8Array): string | null;
   /** Returns the members of a URL as JSON, or null if it is not valid. `member`: this member is set to `value` first. */
@@ -87,7 +91,9 @@ export function connect(to: Host): void {
 
 /** From now on, the program can't do anything outside. Parts of it may still run, and end with this error. */
 export function disconnect(error: unknown): void {
-  const refuse = (): never => { throw error; };
+  const refuse = (): never => {
+    throw error;
+  };
   const { files } = host;
   const none = { ...files };
   for (const name of Object.keys(files)) Reflect.set(none, name, refuse);

@@ -42,20 +42,36 @@ const LEVELS_IN_LINE = 3;
 export function inspect(value: unknown, options: InspectOptions = {}): string {
   const { depth = 2, breakLength = 80, compact = LEVELS_IN_LINE, sorted = false } = options;
   const context = {
-    depth: depth ?? Infinity, width: breakLength, isCompact: compact !== false, isSorted: sorted, options, above: [], circular: [], deepest: 0,
+    depth: depth ?? Infinity,
+    width: breakLength,
+    isCompact: compact !== false,
+    isSorted: sorted,
+    options,
+    above: [],
+    circular: [],
+    deepest: 0,
   };
   return show(value, context, 0);
 }
 
 function show(value: unknown, context: Context, indent: number): string {
   switch (typeof value) {
-    case 'string': return quoted(value);
-    case 'bigint': return `${value}n`;
-    case 'number': return Object.is(value, -0) ? '-0' : String(value);
-    case 'object': return value === null ? 'null' : showObject(value, context, indent);
-    case 'function': return showObject(value, context, indent);
-    case 'symbol': case 'boolean': case 'undefined': return String(value);
-    default: return '';
+    case 'string':
+      return quoted(value);
+    case 'bigint':
+      return `${value}n`;
+    case 'number':
+      return Object.is(value, -0) ? '-0' : String(value);
+    case 'object':
+      return value === null ? 'null' : showObject(value, context, indent);
+    case 'function':
+      return showObject(value, context, indent);
+    case 'symbol':
+    case 'boolean':
+    case 'undefined':
+      return String(value);
+    default:
+      return '';
   }
 }
 
@@ -69,8 +85,15 @@ function quoted(text: string): string {
 function showObject(value: object, context: Context, indent: number): string {
   const custom: unknown = Reflect.get(value, customInspect);
   if (typeof custom === 'function' && custom !== inspect) {
-    const result: unknown = Reflect.apply(custom, value, [context.depth - context.above.length, context.options, inspect]);
-    if (result !== value) return typeof result === 'string' ? result.replaceAll('\n', `\n${' '.repeat(indent)}`) : show(result, context, indent);
+    const result: unknown = Reflect.apply(custom, value, [
+      context.depth - context.above.length,
+      context.options,
+      inspect,
+    ]);
+    if (result !== value)
+      return typeof result === 'string'
+        ? result.replaceAll('\n', `\n${' '.repeat(indent)}`)
+        : show(result, context, indent);
   }
   if (context.above.includes(value)) {
     if (!context.circular.includes(value)) context.circular.push(value);
@@ -115,7 +138,13 @@ function partsOf(value: object, name: string, keys: readonly PropertyKey[], cont
   if (Object.getPrototypeOf(value) === Object.prototype) return group('', '{}', own, context, indent);
   const inner = (member: unknown): string => show(member, context, indent + 2);
   if (Array.isArray(value)) {
-    return group(name === 'Array' ? '' : `${name}(${value.length}) `, '[]', itemsOf(value, inner).concat(own), context, indent);
+    return group(
+      name === 'Array' ? '' : `${name}(${value.length}) `,
+      '[]',
+      itemsOf(value, inner).concat(own),
+      context,
+      indent,
+    );
   }
   if (ArrayBuffer.isView(value) && !(value instanceof DataView)) {
     const items: unknown[] = Reflect.apply(Array.prototype.slice, value, []);
@@ -123,7 +152,9 @@ function partsOf(value: object, name: string, keys: readonly PropertyKey[], cont
   }
   if (value instanceof Map || value instanceof Set) {
     const items = Array.from<unknown>(value instanceof Set ? value : value.entries()).slice(0, MOST_ITEMS);
-    const texts = items.map((item) => (value instanceof Set || !Array.isArray(item) ? inner(item) : `${inner(item[0])} => ${inner(item[1])}`));
+    const texts = items.map((item) =>
+      value instanceof Set || !Array.isArray(item) ? inner(item) : `${inner(item[0])} => ${inner(item[1])}`,
+    );
     return group(`${name}(${value.size}) `, '{}', [...texts, ...more(value.size), ...own], context, indent);
   }
   const leaf = leafText(value, name, indent);
@@ -142,7 +173,8 @@ function leafText(value: object, name: string, indent: number): string | null {
   if (value instanceof RegExp) return String(value);
   if (value instanceof Promise) return 'Promise { <state unknown> }';
   if (value instanceof WeakMap || value instanceof WeakSet) return `${name} { <items unknown> }`;
-  if (value instanceof Number || value instanceof String || value instanceof Boolean) return `[${name}: ${inspect(value.valueOf())}]`;
+  if (value instanceof Number || value instanceof String || value instanceof Boolean)
+    return `[${name}: ${inspect(value.valueOf())}]`;
   return null;
 }
 
@@ -174,7 +206,11 @@ function more(count: number): string[] {
 function keysOf(value: object, isSorted: boolean): readonly PropertyKey[] {
   const isIndexed = Array.isArray(value) || ArrayBuffer.isView(value) || value instanceof String;
   // Long lists rarely have other members, and listing the names takes longer than everything else.
-  const names = !isIndexed ? Object.keys(value) : Number(Reflect.get(value, 'length')) > MOST_ITEMS ? [] : Object.keys(value).filter((key) => !/^\d+$/.test(key));
+  const names = !isIndexed
+    ? Object.keys(value)
+    : Number(Reflect.get(value, 'length')) > MOST_ITEMS
+      ? []
+      : Object.keys(value).filter((key) => !/^\d+$/.test(key));
   if (isSorted) names.sort();
   const symbols = Object.getOwnPropertySymbols(value);
   if (symbols.length === 0) return names;
@@ -182,7 +218,8 @@ function keysOf(value: object, isSorted: boolean): readonly PropertyKey[] {
 }
 
 function memberText(value: object, key: PropertyKey, context: Context, indent: number): string {
-  const label = typeof key === 'symbol' ? `[${String(key)}]` : IDENTIFIER.test(String(key)) ? String(key) : quoted(String(key));
+  const label =
+    typeof key === 'symbol' ? `[${String(key)}]` : IDENTIFIER.test(String(key)) ? String(key) : quoted(String(key));
   const property = Object.getOwnPropertyDescriptor(value, key);
   if (property?.get !== undefined) return `${label}: [${property.set === undefined ? 'Getter' : 'Getter/Setter'}]`;
   if (property?.set !== undefined) return `${label}: [Setter]`;
@@ -193,7 +230,8 @@ function group(prefix: string, brackets: string, members: readonly string[], con
   const [open = '', close = ''] = brackets;
   const parts = brackets === '[]' && members.length > FEW_ITEMS ? inColumns(members, context.width) : members;
   if (parts.length === 0) return `${prefix}${open}${close}`;
-  if (context.isCompact && parts === members && fitsInLine(parts, prefix.length + indent + 11, context)) return `${prefix}${open} ${parts.join(', ')} ${close}`;
+  if (context.isCompact && parts === members && fitsInLine(parts, prefix.length + indent + 11, context))
+    return `${prefix}${open} ${parts.join(', ')} ${close}`;
   const space = ' '.repeat(indent + 2);
   return `${prefix}${open}\n${space}${parts.join(`,\n${space}`)}\n${' '.repeat(indent)}${close}`;
 }
@@ -217,6 +255,11 @@ function inColumns(members: readonly string[], width: number): readonly string[]
   const isNumeric = items.every((item) => /^-?[\d.]+n?$/.test(item));
   const count = Math.ceil(items.length / columns);
   const rows = Array.from({ length: count }, (_, row) => items.slice(row * columns, (row + 1) * columns));
-  const lines = rows.map((row) => row.map((item) => (isNumeric ? item.padStart(size) : item.padEnd(size))).join(', ').trimEnd());
+  const lines = rows.map((row) =>
+    row
+      .map((item) => (isNumeric ? item.padStart(size) : item.padEnd(size)))
+      .join(', ')
+      .trimEnd(),
+  );
   return [...lines, ...members.slice(MOST_ITEMS)];
 }

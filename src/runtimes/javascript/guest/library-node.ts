@@ -12,25 +12,31 @@ export function startNode(exported: object, host: NodeHost): GuestNode {
     const start = methodOf(exported, 'start');
     if (start === null) throw new TypeError('the module must export a function `start`, which creates a node');
     const made = start(hostOf(host));
-    if (typeof made !== 'object' || made === null) throw new TypeError(`\`start\` must return the node, but returned ${String(made)}`);
+    if (typeof made !== 'object' || made === null)
+      throw new TypeError(`\`start\` must return the node, but returned ${String(made)}`);
     return made;
   });
   return {
     methods: node === undefined ? [] : namesOf(node).filter((name) => methodOf(node, name) !== null),
-    call: (method, given) => called(() => {
-      if (node === undefined) return undefined;
-      const values: unknown[] = parsedList(given);
-      // The body of a message is text in the text, because the host only passes it on.
-      if (method === 'receive') values[1] = JSON.parse(String(values[1]));
-      return JSON.stringify(Reflect.apply(methodOf(node, method) ?? refuse, node, values));
-    }),
+    call: (method, given) =>
+      called(() => {
+        if (node === undefined) return undefined;
+        const values: unknown[] = parsedList(given);
+        // The body of a message is text in the text, because the host only passes it on.
+        if (method === 'receive') values[1] = JSON.parse(String(values[1]));
+        return JSON.stringify(Reflect.apply(methodOf(node, method) ?? refuse, node, values));
+      }),
   };
 }
 
 /** Calls a function as an event of its own. An error that it throws ends the process. */
 function called<T>(body: () => T): T | undefined {
   let result: T | undefined;
-  turn(() => { runCallback(() => { result = body(); }); });
+  turn(() => {
+    runCallback(() => {
+      result = body();
+    });
+  });
   return result;
 }
 
@@ -48,7 +54,15 @@ function hostOf(outside: NodeHost): object {
       const done = given.findLast(isFunction);
       const sent = given.filter((value) => value !== done);
       if (method === 'send') sent[1] = JSON.stringify(sent[1] ?? null);
-      outside.request(method, JSON.stringify(sent), done === undefined ? undefined : () => { called(done); });
+      outside.request(
+        method,
+        JSON.stringify(sent),
+        done === undefined
+          ? undefined
+          : () => {
+              called(done);
+            },
+      );
     };
   }
   return host;

@@ -17,7 +17,9 @@ const MODULES: { readonly [name: string]: () => unknown } = {
   'fs': lazy.fs,
   'fs/promises': lazy.fsPromises,
   'module': () => ({
-    createRequire: () => requireModule, builtinModules: Object.keys(MODULES), isBuiltin: (name: string) => bare(name) in MODULES,
+    createRequire: () => requireModule,
+    builtinModules: Object.keys(MODULES),
+    isBuiltin: (name: string) => bare(name) in MODULES,
   }),
   'os': lazy.os,
   path,
@@ -30,7 +32,12 @@ const MODULES: { readonly [name: string]: () => unknown } = {
   'stream/promises': () => stream().promises,
   'string_decoder': stringDecoder,
   'timers': () => ({
-    setTimeout, setInterval, setImmediate, clearTimeout, clearInterval: clearTimeout, clearImmediate,
+    setTimeout,
+    setInterval,
+    setImmediate,
+    clearTimeout,
+    clearInterval: clearTimeout,
+    clearImmediate,
     promises: moduleNamed('timers/promises'),
   }),
   'timers/promises': lazy.timersPromises,
@@ -52,7 +59,8 @@ type AnyFunction = (...given: unknown[]) => unknown;
 function diagnosticsChannel(): unknown {
   const methods = { hasSubscribers: false, publish: () => {}, subscribe: () => {}, unsubscribe: () => true };
   const channel = (name: string): object => ({ name, ...methods });
-  const call = (callback: AnyFunction, _context: unknown, self: unknown, ...given: unknown[]): unknown => callback.apply(self, given);
+  const call = (callback: AnyFunction, _context: unknown, self: unknown, ...given: unknown[]): unknown =>
+    callback.apply(self, given);
   const calls = { traceSync: call, tracePromise: call, traceCallback: call };
   const tracingChannel = (name: string): object => ({ name, ...methods, ...calls });
   return { channel, tracingChannel, hasSubscribers: () => false, subscribe: () => {}, unsubscribe: () => true };
@@ -76,4 +84,10 @@ export function requireModule(name: string): unknown {
   throw Object.assign(new Error(`Cannot find module '${name}'`), { code: 'MODULE_NOT_FOUND' });
 }
 
-Object.assign(requireModule, { cache: {}, resolve: (name: string) => { requireModule(name); return name; } });
+Object.assign(requireModule, {
+  cache: {},
+  resolve: (name: string) => {
+    requireModule(name);
+    return name;
+  },
+});

@@ -12,12 +12,24 @@ export function refusedConnection(target: unknown): unknown {
   const connection = new EventEmitter();
   const same = (): unknown => connection;
   addCompleted(() => {
-    connection.emit('error', refused(typeof target === 'string' || typeof target === 'number' ? String(target) : 'localhost'));
+    connection.emit(
+      'error',
+      refused(typeof target === 'string' || typeof target === 'number' ? String(target) : 'localhost'),
+    );
     connection.emit('close');
   });
   return Object.assign(connection, {
-    write: () => false, end: same, destroy: same, setTimeout: same, setNoDelay: same, setKeepAlive: same,
-    setEncoding: same, ref: same, unref: same,
-    setHeader: same, abort: same, pipe: (to: unknown) => to,
+    write: () => false,
+    end: same,
+    destroy: same,
+    setTimeout: same,
+    setNoDelay: same,
+    setKeepAlive: same,
+    setEncoding: same,
+    ref: same,
+    unref: same,
+    setHeader: same,
+    abort: same,
+    pipe: (to: unknown) => to,
   });
 }

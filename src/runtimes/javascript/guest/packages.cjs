@@ -29,6 +29,10 @@ function addBase64Url(Buffer) {
   Buffer.isEncoding = (encoding) => isUrl(encoding) || isEncoding(encoding);
   Buffer.prototype.toString = function toText(encoding, ...range) {
     if (!isUrl(encoding)) return toString.call(this, ...(encoding === undefined ? [] : [encoding, ...range]));
-    return toString.call(this, 'base64', ...range).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
+    return toString
+      .call(this, 'base64', ...range)
+      .replaceAll('+', '-')
+      .replaceAll('/', '_')
+      .replace(/=+$/, '');
   };
 }

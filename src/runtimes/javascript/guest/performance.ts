@@ -19,18 +19,37 @@ export function performanceHooks(): unknown {
     return entry;
   };
   const startOf = (name: string): number => entries.findLast((entry) => entry.name === name)?.startTime ?? 0;
-  const clear = (type: string) => (name?: string): void => {
-    entries = entries.filter((entry) => entry.entryType !== type || (name !== undefined && entry.name !== name));
-  };
+  const clear =
+    (type: string) =>
+    (name?: string): void => {
+      entries = entries.filter((entry) => entry.entryType !== type || (name !== undefined && entry.name !== name));
+    };
   const performance = {
-    now, timeOrigin, toJSON: () => ({ timeOrigin }), timerify: (callback: unknown) => callback,
+    now,
+    timeOrigin,
+    toJSON: () => ({ timeOrigin }),
+    timerify: (callback: unknown) => callback,
     mark: (name: string, options: { readonly detail?: unknown; readonly startTime?: number } = {}) =>
-      add({ name, entryType: 'mark', startTime: options.startTime ?? now(), duration: 0, detail: options.detail ?? null }),
+      add({
+        name,
+        entryType: 'mark',
+        startTime: options.startTime ?? now(),
+        duration: 0,
+        detail: options.detail ?? null,
+      }),
     measure: (name: string, from?: string, to?: string) => {
       const startTime = from === undefined ? 0 : startOf(from);
-      return add({ name, entryType: 'measure', startTime, duration: (to === undefined ? now() : startOf(to)) - startTime, detail: null });
+      return add({
+        name,
+        entryType: 'measure',
+        startTime,
+        duration: (to === undefined ? now() : startOf(to)) - startTime,
+        detail: null,
+      });
     },
-    clearMarks: clear('mark'), clearMeasures: clear('measure'), getEntries: () => [...entries],
+    clearMarks: clear('mark'),
+    clearMeasures: clear('measure'),
+    getEntries: () => [...entries],
     getEntriesByName: (name: string) => entries.filter((entry) => entry.name === name),
     getEntriesByType: (type: string) => entries.filter((entry) => entry.entryType === type),
     eventLoopUtilization: () => ({ idle: 0, active: 0, utilization: 0 }),
@@ -41,7 +60,14 @@ export function performanceHooks(): unknown {
     disconnect(): void {}
   }
   const monitorEventLoopDelay = (): unknown => ({
-    enable: () => true, disable: () => true, reset: () => {}, min: 0, max: 0, mean: 0, stddev: 0, percentile: () => 0,
+    enable: () => true,
+    disable: () => true,
+    reset: () => {},
+    min: 0,
+    max: 0,
+    mean: 0,
+    stddev: 0,
+    percentile: () => 0,
   });
   return { performance, PerformanceObserver, monitorEventLoopDelay, constants: {} };
 }

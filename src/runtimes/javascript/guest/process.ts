@@ -19,21 +19,59 @@ export function setUpProcess(usesStreams: boolean): void {
   };
   let folder = '/';
   Object.assign(process, {
-    title: 'node', version: NODE_VERSION, versions: { node: NODE_VERSION.slice(1), v8: '0' }, release: { name: 'node' },
-    arch: 'x64', platform: 'linux', ppid: 1, execPath: '/usr/bin/node', execArgv: [], argv0: 'node',
-    argv: ['/usr/bin/node', host.path, ...host.args], env: { ...host.environment }, exitCode: undefined, features: {}, config: {},
-    cwd: () => folder, chdir: (path: string) => { folder = path; }, umask: () => 0o022,
-    getuid: () => 0, geteuid: () => 0, getgid: () => 0, getegid: () => 0,
+    title: 'node',
+    version: NODE_VERSION,
+    versions: { node: NODE_VERSION.slice(1), v8: '0' },
+    release: { name: 'node' },
+    arch: 'x64',
+    platform: 'linux',
+    ppid: 1,
+    execPath: '/usr/bin/node',
+    execArgv: [],
+    argv0: 'node',
+    argv: ['/usr/bin/node', host.path, ...host.args],
+    env: { ...host.environment },
+    exitCode: undefined,
+    features: {},
+    config: {},
+    cwd: () => folder,
+    chdir: (path: string) => {
+      folder = path;
+    },
+    umask: () => 0o022,
+    getuid: () => 0,
+    geteuid: () => 0,
+    getgid: () => 0,
+    getegid: () => 0,
     nextTick: (callback: (...given: unknown[]) => void, ...given: unknown[]) => {
-      addTick(given.length === 0 ? callback : () => { callback(...given); });
+      addTick(
+        given.length === 0
+          ? callback
+          : () => {
+              callback(...given);
+            },
+      );
     },
     hrtime: Object.assign(hrtime, { bigint: () => BigInt(Math.floor(host.monotonicNs())) }),
     uptime: () => host.monotonicNs() / 1e9,
     memoryUsage: Object.assign(() => ({ ...MEMORY }), { rss: () => MEMORY.rss }),
-    cpuUsage: () => ({ user: 0, system: 0 }), resourceUsage: () => ({}),
-    emitWarning: (warning: unknown) => { host.print(2, `(node:${ownPid()}) ${warning instanceof Error ? String(warning) : `Warning: ${String(warning)}`}\n`); },
-    exit: (code?: unknown) => { exit(code); }, reallyExit: (code?: unknown) => { exit(code); },
-    abort: () => { exit(134); },
+    cpuUsage: () => ({ user: 0, system: 0 }),
+    resourceUsage: () => ({}),
+    emitWarning: (warning: unknown) => {
+      host.print(
+        2,
+        `(node:${ownPid()}) ${warning instanceof Error ? String(warning) : `Warning: ${String(warning)}`}\n`,
+      );
+    },
+    exit: (code?: unknown) => {
+      exit(code);
+    },
+    reallyExit: (code?: unknown) => {
+      exit(code);
+    },
+    abort: () => {
+      exit(134);
+    },
     kill: (pid: unknown, signal: unknown = 'SIGTERM') => {
       if (pid !== ownPid()) throw Object.assign(new Error('kill ESRCH'), { code: 'ESRCH', errno: -3, syscall: 'kill' });
       if (signal !== 0 && !process.emit(String(signal), signal)) exit(143);

@@ -39,9 +39,13 @@ export class Interface extends EventEmitter {
 
   private readChunks(input: NodeJS.ReadableStream): void {
     const decoder = host.decoder('utf-8', false, true);
-    const onData = (chunk: string | Uint8Array): void => { this.accept(typeof chunk === 'string' ? chunk : decoder?.(chunk, true) ?? ''); };
+    const onData = (chunk: string | Uint8Array): void => {
+      this.accept(typeof chunk === 'string' ? chunk : (decoder?.(chunk, true) ?? ''));
+    };
     input.on('data', onData);
-    this.once('close', () => { input.removeListener('data', onData); });
+    this.once('close', () => {
+      input.removeListener('data', onData);
+    });
   }
 
   private readonly accept = (text: string): void => {
@@ -111,7 +115,7 @@ export class Interface extends EventEmitter {
   question(query: string, options: Answered | Readonly<Record<string, unknown>>, answered?: Answered): void {
     if (this.closed) throw Object.assign(new Error('readline was closed'), { code: 'ERR_USE_AFTER_CLOSE' });
     this.output?.write(query);
-    this.answered = isAnswered(options) ? options : answered ?? null;
+    this.answered = isAnswered(options) ? options : (answered ?? null);
   }
 
   write(): void {}
@@ -126,11 +130,17 @@ export class Interface extends EventEmitter {
       if (resolve === undefined) lines.push(line);
       else resolve({ value: line, done: false });
     });
-    this.once('close', () => { for (const resolve of waiting.splice(0)) resolve(over); });
+    this.once('close', () => {
+      for (const resolve of waiting.splice(0)) resolve(over);
+    });
     const next = (): Promise<IteratorResult<string, undefined>> => {
       const line = lines.shift();
       if (line !== undefined) return Promise.resolve({ value: line, done: false });
-      return this.closed ? Promise.resolve(over) : new Promise((resolve) => { waiting.push(resolve); });
+      return this.closed
+        ? Promise.resolve(over)
+        : new Promise((resolve) => {
+            waiting.push(resolve);
+          });
     };
     const iterator = {
       next,
@@ -148,7 +158,12 @@ export class Interface extends EventEmitter {
 function promisesInterface(first?: Options | NodeJS.ReadableStream, output?: NodeJS.WritableStream): object {
   const made = new Interface(first, output);
   const ask = made.question.bind(made);
-  return Object.assign(made, { question: (query: string) => new Promise<string>((resolve) => { ask(query, {}, resolve); }) });
+  return Object.assign(made, {
+    question: (query: string) =>
+      new Promise<string>((resolve) => {
+        ask(query, {}, resolve);
+      }),
+  });
 }
 
 function isAnswered(value: unknown): value is Answered {
@@ -160,18 +175,19 @@ function isStream(value: object): value is NodeJS.ReadableStream {
 }
 
 const terminalFunctions = {
-  clearLine: () => true, clearScreenDown: () => true, cursorTo: () => true, moveCursor: () => true,
+  clearLine: () => true,
+  clearScreenDown: () => true,
+  cursorTo: () => true,
+  moveCursor: () => true,
   emitKeypressEvents: () => {},
 };
 
-export const readlinePromises = {
-  Interface,
-  createInterface: promisesInterface,
-};
+export const readlinePromises = { Interface, createInterface: promisesInterface };
 
 export const readline = {
   Interface,
-  createInterface: (first?: Options | NodeJS.ReadableStream, output?: NodeJS.WritableStream) => new Interface(first, output),
+  createInterface: (first?: Options | NodeJS.ReadableStream, output?: NodeJS.WritableStream) =>
+    new Interface(first, output),
   promises: readlinePromises,
   ...terminalFunctions,
 };

@@ -58,16 +58,38 @@ export function makeFullInput(): unknown {
     }
   };
   onArrival = proceed;
-  input.on('pause', () => { setInterest(false); });
+  input.on('pause', () => {
+    setInterest(false);
+  });
   input.on('resume', () => {
     if (!input.readableEnded) setInterest(true);
     proceed();
   });
-  return Object.assign(input, { fd: 0, ref: () => input, unref: () => { setInterest(false); return input; } });
+  return Object.assign(input, {
+    fd: 0,
+    ref: () => input,
+    unref: () => {
+      setInterest(false);
+      return input;
+    },
+  });
 }
 
 /** Methods that need the full stream. */
-const FULL = ['compose', 'drop', 'every', 'filter', 'find', 'flatMap', 'forEach', 'map', 'reduce', 'some', 'take', 'toArray'];
+const FULL = [
+  'compose',
+  'drop',
+  'every',
+  'filter',
+  'find',
+  'flatMap',
+  'forEach',
+  'map',
+  'reduce',
+  'some',
+  'take',
+  'toArray',
+];
 
 export class SmallInput extends EventEmitter {
   readonly fd = 0;
@@ -82,13 +104,18 @@ export class SmallInput extends EventEmitter {
 
   constructor() {
     super();
-    onArrival = () => { this.proceed(); };
+    onArrival = () => {
+      this.proceed();
+    };
     for (const name of FULL) {
-      Object.defineProperty(this, name, { enumerable: false, value: (...given: unknown[]): unknown => {
-        const full = stream().Readable.from(this);
-        const method: unknown = Reflect.get(full, name);
-        return typeof method === 'function' ? Reflect.apply(method, full, given) : undefined;
-      } });
+      Object.defineProperty(this, name, {
+        enumerable: false,
+        value: (...given: unknown[]): unknown => {
+          const full = stream().Readable.from(this);
+          const method: unknown = Reflect.get(full, name);
+          return typeof method === 'function' ? Reflect.apply(method, full, given) : undefined;
+        },
+      });
     }
   }
 
@@ -98,7 +125,10 @@ export class SmallInput extends EventEmitter {
     if (event === 'readable') {
       this.readableFlowing = false;
       setInterest(!this.readableEnded);
-      if (arrived.length > 0) addTick(() => { this.proceed(); });
+      if (arrived.length > 0)
+        addTick(() => {
+          this.proceed();
+        });
     }
     return this;
   }
@@ -124,7 +154,10 @@ export class SmallInput extends EventEmitter {
     if (this.readableEnded) return this;
     this.readableFlowing = true;
     setInterest(true);
-    if (arrived.length > 0) addTick(() => { this.proceed(); });
+    if (arrived.length > 0)
+      addTick(() => {
+        this.proceed();
+      });
     return this;
   }
 
@@ -143,14 +176,22 @@ export class SmallInput extends EventEmitter {
     const chunks = arrived.filter((chunk) => chunk !== null);
     if (chunks.length === 0) return null;
     arrived.splice(0, chunks.length);
-    if (arrived.length > 0) addTick(() => { this.proceed(); });
+    if (arrived.length > 0)
+      addTick(() => {
+        this.proceed();
+      });
     const bytes = buffer().Buffer.concat(chunks.map(copyOf));
     return this.decoder === null ? bytes : this.decoder(bytes, true);
   }
 
   pipe<T extends NodeJS.WritableStream>(target: T, options: { readonly end?: boolean } = {}): T {
-    this.on('data', (chunk: string) => { target.write(chunk); });
-    if (options.end !== false) this.on('end', () => { target.end(); });
+    this.on('data', (chunk: string) => {
+      target.write(chunk);
+    });
+    if (options.end !== false)
+      this.on('end', () => {
+        target.end();
+      });
     target.emit('pipe', this);
     return target;
   }
@@ -175,14 +216,21 @@ export class SmallInput extends EventEmitter {
     return this;
   }
 
-  async* [Symbol.asyncIterator](): AsyncGenerator {
+  async *[Symbol.asyncIterator](): AsyncGenerator {
     let wake = (): void => {};
-    this.on('readable', () => { wake(); });
-    this.on('end', () => { wake(); });
+    this.on('readable', () => {
+      wake();
+    });
+    this.on('end', () => {
+      wake();
+    });
     while (!this.readableEnded) {
       const chunk = this.read();
       if (chunk !== null) yield chunk;
-      else await new Promise<void>((resolve) => { wake = resolve; });
+      else
+        await new Promise<void>((resolve) => {
+          wake = resolve;
+        });
     }
   }
 
@@ -207,7 +255,8 @@ export class SmallInput extends EventEmitter {
       const text = this.textDecoder?.(chunk, true) ?? '';
       for (const reader of this.readers) reader(text);
     }
-    if (this.listenerCount('data') > 0) this.emit('data', this.decoder === null ? copyOf(chunk) : this.decoder(chunk, true));
+    if (this.listenerCount('data') > 0)
+      this.emit('data', this.decoder === null ? copyOf(chunk) : this.decoder(chunk, true));
   }
 
   private finish(): void {

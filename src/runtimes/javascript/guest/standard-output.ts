@@ -24,7 +24,10 @@ export class StandardOutput extends EventEmitter {
   write(chunk: string | Uint8Array, encoding?: string | Done, done?: Done): boolean {
     host.print(this.fd, typeof chunk === 'string' ? encoded(chunk, encoding) : checked(chunk));
     const callback = typeof encoding === 'function' ? encoding : done;
-    if (callback !== undefined) addTick(() => { callback(null); });
+    if (callback !== undefined)
+      addTick(() => {
+        callback(null);
+      });
     return true;
   }
 
@@ -73,6 +76,8 @@ function encoded(text: string, encoding: unknown): string | Uint8Array {
 
 function checked(chunk: unknown): Uint8Array {
   if (ArrayBuffer.isView(chunk)) return new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.byteLength);
-  const error = new TypeError('The "chunk" argument must be of type string or an instance of Buffer, TypedArray, or DataView.');
+  const error = new TypeError(
+    'The "chunk" argument must be of type string or an instance of Buffer, TypedArray, or DataView.',
+  );
   throw Object.assign(error, { code: 'ERR_INVALID_ARG_TYPE' });
 }

@@ -31,19 +31,26 @@ export class TextDecoder {
     this.fatal = options.fatal ?? false;
     this.ignoreBOM = options.ignoreBOM ?? false;
     const decode = host.decoder(label, this.fatal, this.ignoreBOM);
-    if (decode === null) throw Object.assign(new RangeError(`The "${label}" encoding is not supported`), { code: 'ERR_ENCODING_NOT_SUPPORTED' });
+    if (decode === null)
+      throw Object.assign(new RangeError(`The "${label}" encoding is not supported`), {
+        code: 'ERR_ENCODING_NOT_SUPPORTED',
+      });
     this.#decode = decode;
   }
 
   decode(input?: Bytes, options: { readonly stream?: boolean } = {}): string {
     const text = this.#decode(input === undefined ? new Uint8Array() : bytesOf(input), options.stream ?? false);
     if (text !== null) return text;
-    throw Object.assign(new TypeError('The encoded data was not valid for encoding utf-8'), { code: 'ERR_ENCODING_INVALID_ENCODED_DATA' });
+    throw Object.assign(new TypeError('The encoded data was not valid for encoding utf-8'), {
+      code: 'ERR_ENCODING_INVALID_ENCODED_DATA',
+    });
   }
 }
 
 export function bytesOf(input: Bytes): Uint8Array {
-  return ArrayBuffer.isView(input) ? new Uint8Array(input.buffer, input.byteOffset, input.byteLength) : new Uint8Array(input);
+  return ArrayBuffer.isView(input)
+    ? new Uint8Array(input.buffer, input.byteOffset, input.byteLength)
+    : new Uint8Array(input);
 }
 
 /** Encodes characters up to U+00FF as Base64. */
@@ -55,7 +62,8 @@ export function btoa(text: unknown): string {
 
 export function atob(text: unknown): string {
   const value = String(text).replaceAll(/[\t\n\f\r ]/g, '');
-  if (!/^[\w+/]*={0,2}$/.test(value) || value.replace(/=+$/, '').length % 4 === 1) throw invalidCharacter('The string to be decoded is not correctly encoded.');
+  if (!/^[\w+/]*={0,2}$/.test(value) || value.replace(/=+$/, '').length % 4 === 1)
+    throw invalidCharacter('The string to be decoded is not correctly encoded.');
   return buffer().Buffer.from(value, 'base64').toString('latin1');
 }
 

@@ -7,7 +7,10 @@ interface Options {
 }
 
 export function abortError(signal: AbortSignal): Error {
-  return Object.assign(new Error('The operation was aborted', { cause: signal.reason }), { name: 'AbortError', code: 'ABORT_ERR' });
+  return Object.assign(new Error('The operation was aborted', { cause: signal.reason }), {
+    name: 'AbortError',
+    code: 'ABORT_ERR',
+  });
 }
 
 function setTimeout<T>(delayMs?: number, value?: T, { signal, ref = true }: Options = {}): Promise<T | undefined> {
@@ -16,17 +19,27 @@ function setTimeout<T>(delayMs?: number, value?: T, { signal, ref = true }: Opti
       reject(abortError(signal));
       return;
     }
-    const timer = startTimeout(() => { resolve(value); }, delayMs);
+    const timer = startTimeout(() => {
+      resolve(value);
+    }, delayMs);
     if (!ref) timer.unref();
-    signal?.addEventListener('abort', () => {
-      timer.close();
-      reject(abortError(signal));
-    }, { once: true });
+    signal?.addEventListener(
+      'abort',
+      () => {
+        timer.close();
+        reject(abortError(signal));
+      },
+      { once: true },
+    );
   });
 }
 
 function setImmediate<T>(value?: T): Promise<T | undefined> {
-  return new Promise((resolve) => { afterCallbacks(() => { resolve(value); }); });
+  return new Promise((resolve) => {
+    afterCallbacks(() => {
+      resolve(value);
+    });
+  });
 }
 
 async function* setInterval<T>(delayMs?: number, value?: T, { signal }: Options = {}): AsyncGenerator<T | undefined> {
@@ -36,11 +49,20 @@ async function* setInterval<T>(delayMs?: number, value?: T, { signal }: Options 
     passed++;
     wake();
   }, delayMs);
-  signal?.addEventListener('abort', () => { wake(); }, { once: true });
+  signal?.addEventListener(
+    'abort',
+    () => {
+      wake();
+    },
+    { once: true },
+  );
   try {
     for (;;) {
       if (signal?.aborted === true) throw abortError(signal);
-      if (passed === 0) await new Promise<void>((resolve) => { wake = resolve; });
+      if (passed === 0)
+        await new Promise<void>((resolve) => {
+          wake = resolve;
+        });
       for (; passed > 0; passed--) yield value;
     }
   } finally {
@@ -52,7 +74,10 @@ async function* setInterval<T>(delayMs?: number, value?: T, { signal }: Options 
 const customPromisify = Symbol.for('nodejs.util.promisify.custom');
 
 export function addPromisified(): void {
-  for (const [original, value] of [[startTimeout, setTimeout], [afterCallbacks, setImmediate]] as const) {
+  for (const [original, value] of [
+    [startTimeout, setTimeout],
+    [afterCallbacks, setImmediate],
+  ] as const) {
     Object.defineProperty(original, customPromisify, { value, configurable: true });
   }
 }

@@ -10,15 +10,30 @@ function listen<T>(this: T): T {
 /** Members that do something useful. */
 const MEMBERS: { readonly [module: string]: object } = {
   cluster: {
-    isMaster: true, isPrimary: true, isWorker: false, workers: {},
-    on: listen, once: listen, addListener: listen, off: listen, removeListener: listen,
+    isMaster: true,
+    isPrimary: true,
+    isWorker: false,
+    workers: {},
+    on: listen,
+    once: listen,
+    addListener: listen,
+    off: listen,
+    removeListener: listen,
   },
   net: {
-    connect: refusedConnection, createConnection: refusedConnection, isIP: ipVersion,
-    isIPv4: (text: string) => ipVersion(text) === 4, isIPv6: (text: string) => ipVersion(text) === 6,
+    connect: refusedConnection,
+    createConnection: refusedConnection,
+    isIP: ipVersion,
+    isIPv4: (text: string) => ipVersion(text) === 4,
+    isIPv6: (text: string) => ipVersion(text) === 6,
   },
   tls: { connect: refusedConnection },
-  http: { request: refusedConnection, get: refusedConnection, METHODS: ['GET', 'POST', 'PUT', 'DELETE'], STATUS_CODES: {} },
+  http: {
+    request: refusedConnection,
+    get: refusedConnection,
+    METHODS: ['GET', 'POST', 'PUT', 'DELETE'],
+    STATUS_CODES: {},
+  },
   https: { request: refusedConnection, get: refusedConnection },
   tty: { isatty: () => false },
   worker_threads: { isMainThread: true, parentPort: null, workerData: null, threadId: 0, resourceLimits: {} },
@@ -31,7 +46,8 @@ function ipVersion(text: string): 0 | 4 | 6 {
 
 export function unavailable(module: string): object {
   const result: Record<string, unknown> = {};
-  for (const name of host.exportNames(module).split(' ')) if (name !== '' && name !== 'default') result[name] = notAvailable(module, name);
+  for (const name of host.exportNames(module).split(' '))
+    if (name !== '' && name !== 'default') result[name] = notAvailable(module, name);
   return Object.assign(result, MEMBERS[module]);
 }
 

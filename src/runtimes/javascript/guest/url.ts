@@ -1,9 +1,33 @@
 /** The module `url`. The outside parses, because its parser has no state and follows the standard. */
 import { host } from './host.ts';
 
-type Parts = Record<'href' | 'origin' | 'protocol' | 'username' | 'password' | 'host' | 'hostname' | 'port' | 'pathname' | 'search' | 'hash', string>;
+type Parts = Record<
+  | 'href'
+  | 'origin'
+  | 'protocol'
+  | 'username'
+  | 'password'
+  | 'host'
+  | 'hostname'
+  | 'port'
+  | 'pathname'
+  | 'search'
+  | 'hash',
+  string
+>;
 
-const SETTABLE = ['href', 'protocol', 'username', 'password', 'host', 'hostname', 'port', 'pathname', 'search', 'hash'] as const;
+const SETTABLE = [
+  'href',
+  'protocol',
+  'username',
+  'password',
+  'host',
+  'hostname',
+  'port',
+  'pathname',
+  'search',
+  'hash',
+] as const;
 
 function isParts(value: unknown): value is Parts {
   return typeof value === 'object' && value !== null && 'href' in value;
@@ -42,7 +66,9 @@ class URL {
   }
 
   get searchParams(): URLSearchParams {
-    this.#parameters ??= new URLSearchParams(this.#parts.search, (text: string) => { this.#parts = partsOf(this.#parts.href, null, 'search', text); });
+    this.#parameters ??= new URLSearchParams(this.#parts.search, (text: string) => {
+      this.#parts = partsOf(this.#parts.href, null, 'search', text);
+    });
     return this.#parameters;
   }
 
@@ -57,9 +83,18 @@ class URL {
 
 for (const name of [...SETTABLE, 'origin'] as const) {
   Object.defineProperty(URL.prototype, name, {
-    enumerable: true, configurable: true,
-    get(this: URL) { return URL.part(this, name); },
-    ...(name === 'origin' ? {} : { set(this: URL, value: unknown) { URL.setPart(this, name, value); } }),
+    enumerable: true,
+    configurable: true,
+    get(this: URL) {
+      return URL.part(this, name);
+    },
+    ...(name === 'origin'
+      ? {}
+      : {
+          set(this: URL, value: unknown) {
+            URL.setPart(this, name, value);
+          },
+        }),
   });
 }
 
@@ -71,7 +106,9 @@ const decode = (text: string): string => {
   }
 };
 const encode = (text: string): string =>
-  encodeURIComponent(text).replaceAll(/[!'()~]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`).replaceAll('%20', '+');
+  encodeURIComponent(text)
+    .replaceAll(/[!'()~]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`)
+    .replaceAll('%20', '+');
 
 type Changed = (text: string) => void;
 
@@ -81,7 +118,12 @@ class URLSearchParams {
 
   constructor(init: unknown = '', onChange: unknown = null) {
     this.#pairs = pairsOf(init);
-    this.#onChange = typeof onChange === 'function' ? (text) => { Reflect.apply(onChange, undefined, [text]); } : () => {};
+    this.#onChange =
+      typeof onChange === 'function'
+        ? (text) => {
+            Reflect.apply(onChange, undefined, [text]);
+          }
+        : () => {};
   }
 
   get size(): number {
@@ -154,10 +196,12 @@ class URLSearchParams {
 function pairsOf(init: unknown): [string, string][] {
   if (typeof init !== 'object' || init === null) {
     const text = String(init).replace(/^\?/, '');
-    return text === '' ? [] : text.split('&').map((pair) => {
-      const at = pair.indexOf('=');
-      return at === -1 ? [decode(pair), ''] : [decode(pair.slice(0, at)), decode(pair.slice(at + 1))];
-    });
+    return text === ''
+      ? []
+      : text.split('&').map((pair) => {
+          const at = pair.indexOf('=');
+          return at === -1 ? [decode(pair), ''] : [decode(pair.slice(0, at)), decode(pair.slice(at + 1))];
+        });
   }
   const pairs: unknown[] = isIterable(init) ? Array.from(init) : Object.entries(init);
   return pairs.map((pair) => {
@@ -177,24 +221,38 @@ function parse(text: string, parsesQuery = false): unknown {
   const { href, protocol, hostname, port, pathname, search, hash } = parts;
   const query = search.slice(1);
   return {
-    href: isAbsolute ? href : text, protocol: isAbsolute ? protocol : null, slashes: isAbsolute, auth: null,
+    href: isAbsolute ? href : text,
+    protocol: isAbsolute ? protocol : null,
+    slashes: isAbsolute,
+    auth: null,
     host: isAbsolute ? parts.host : null,
-    hostname: isAbsolute ? hostname : null, port: port === '' ? null : port, pathname, search: search === '' ? null : search,
-    query: parsesQuery ? Object.fromEntries(new URLSearchParams(query)) : query === '' ? null : query, path: `${pathname}${search}`, hash: hash === '' ? null : hash,
+    hostname: isAbsolute ? hostname : null,
+    port: port === '' ? null : port,
+    pathname,
+    search: search === '' ? null : search,
+    query: parsesQuery ? Object.fromEntries(new URLSearchParams(query)) : query === '' ? null : query,
+    path: `${pathname}${search}`,
+    hash: hash === '' ? null : hash,
   };
 }
 
 function fileURLToPath(url: unknown): string {
   const { protocol, pathname } = new URL(url);
-  if (protocol !== 'file:') throw Object.assign(new TypeError('The URL must be of scheme file'), { code: 'ERR_INVALID_URL_SCHEME' });
+  if (protocol !== 'file:')
+    throw Object.assign(new TypeError('The URL must be of scheme file'), { code: 'ERR_INVALID_URL_SCHEME' });
   return decodeURIComponent(pathname);
 }
 
 function pathToFileURL(path: string): URL {
-  return new URL(`file://${encodeURI(path.startsWith('/') ? path : `/${path}`).replaceAll('?', '%3F').replaceAll('#', '%23')}`);
+  return new URL(
+    `file://${encodeURI(path.startsWith('/') ? path : `/${path}`)
+      .replaceAll('?', '%3F')
+      .replaceAll('#', '%23')}`,
+  );
 }
 
 export function urlModule(): unknown {
-  const resolve = (from: string, to: string): string => new URL(to, new URL(from, 'resolve://')).href.replace(/^resolve:\/\//, '');
+  const resolve = (from: string, to: string): string =>
+    new URL(to, new URL(from, 'resolve://')).href.replace(/^resolve:\/\//, '');
   return { URL, URLSearchParams, fileURLToPath, pathToFileURL, parse, resolve, format: (url: unknown) => String(url) };
 }

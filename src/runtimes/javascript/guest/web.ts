@@ -66,11 +66,16 @@ export class EventTarget {
     const { once = false, signal } = typeof options === 'object' ? options : {};
     if (signal?.aborted === true) return;
     this.#entries.set(type, [...entries, { listener, isOnce: once }]);
-    signal?.addEventListener('abort', () => { this.removeEventListener(type, listener); });
+    signal?.addEventListener('abort', () => {
+      this.removeEventListener(type, listener);
+    });
   }
 
   removeEventListener(type: string, listener: Listener | null): void {
-    this.#entries.set(type, (this.#entries.get(type) ?? []).filter((entry) => entry.listener !== listener));
+    this.#entries.set(
+      type,
+      (this.#entries.get(type) ?? []).filter((entry) => entry.listener !== listener),
+    );
   }
 
   dispatchEvent(event: Event): boolean {
@@ -87,14 +92,19 @@ export class EventTarget {
   }
 }
 
-const CODES: { readonly [name: string]: number } = { AbortError: 20, TimeoutError: 23, DataCloneError: 25, InvalidStateError: 11 };
+const CODES: { readonly [name: string]: number } = {
+  AbortError: 20,
+  TimeoutError: 23,
+  DataCloneError: 25,
+  InvalidStateError: 11,
+};
 
 export class DOMException extends Error {
   readonly code: number;
 
   constructor(message = '', options: string | { readonly name?: string; readonly cause?: unknown } = 'Error') {
     super(message);
-    const name = typeof options === 'string' ? options : options.name ?? 'Error';
+    const name = typeof options === 'string' ? options : (options.name ?? 'Error');
     Object.defineProperty(this, 'name', { value: name, configurable: true, enumerable: false });
     this.code = CODES[name] ?? 0;
   }
@@ -113,7 +123,9 @@ export class AbortSignal extends EventTarget {
 
   static timeout(delayMs: number): AbortSignal {
     const signal = new AbortSignal();
-    setTimeout(() => { abort(signal, new DOMException('The operation was aborted due to timeout', 'TimeoutError')); }, delayMs).unref();
+    setTimeout(() => {
+      abort(signal, new DOMException('The operation was aborted due to timeout', 'TimeoutError'));
+    }, delayMs).unref();
     return signal;
   }
 
@@ -121,7 +133,14 @@ export class AbortSignal extends EventTarget {
     const any = new AbortSignal();
     for (const signal of signals) {
       if (signal.aborted) abort(any, signal.reason);
-      else signal.addEventListener('abort', () => { abort(any, signal.reason); }, { once: true });
+      else
+        signal.addEventListener(
+          'abort',
+          () => {
+            abort(any, signal.reason);
+          },
+          { once: true },
+        );
     }
     return any;
   }
@@ -131,7 +150,10 @@ export class AbortSignal extends EventTarget {
   }
 }
 
-function abort(signal: AbortSignal, reason: unknown = new DOMException('This operation was aborted', 'AbortError')): void {
+function abort(
+  signal: AbortSignal,
+  reason: unknown = new DOMException('This operation was aborted', 'AbortError'),
+): void {
   if (signal.aborted) return;
   signal.aborted = true;
   signal.reason = reason;
@@ -148,7 +170,9 @@ class AbortController {
 
 function fetch(url: unknown): Promise<never> {
   return new Promise((_resolve, reject) => {
-    addCompleted(() => { reject(new TypeError('fetch failed', { cause: refused(String(url)) })); });
+    addCompleted(() => {
+      reject(new TypeError('fetch failed', { cause: refused(String(url)) }));
+    });
   });
 }
 

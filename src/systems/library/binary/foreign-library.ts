@@ -8,7 +8,14 @@ import { EVENT, WIRE_VERSION } from '../../../runtimes/binary-interface/wire.ts'
 
 /** In the order of their bits. */
 const FEATURES: readonly LibraryFeature[] = [
-  'reads', 'leases', 'campaign', 'transfer', 'snapshots', 'late-callbacks', 'membership', 'joint-changes',
+  'reads',
+  'leases',
+  'campaign',
+  'transfer',
+  'snapshots',
+  'late-callbacks',
+  'membership',
+  'joint-changes',
   'resumed-leaders',
 ];
 
@@ -19,20 +26,29 @@ export function foreignLibrary(channel: Channel): System {
   return raftLibrary<Uint8Array>({ ...description, start: (host) => new ForeignNode(connection, host, hasTicks) });
 }
 
-function describe({ channel, request, answer }: Connection): Omit<RaftLibrary, 'start'> & { readonly hasTicks: boolean } {
+function describe({
+  channel,
+  request,
+  answer,
+}: Connection): Omit<RaftLibrary, 'start'> & { readonly hasTicks: boolean } {
   request.begin(EVENT.describe, 0);
   const { bytes, length } = channel.call(request.bytes, request.length);
   answer.begin(bytes, length);
   const version = answer.u32();
   if (version !== WIRE_VERSION) {
-    throw new LoadFailure(`it was built for version ${version} of the interface, but this program has version ${WIRE_VERSION}; build it again with the current files`);
+    throw new LoadFailure(
+      `it was built for version ${version} of the interface, but this program has version ${WIRE_VERSION}; build it again with the current files`,
+    );
   }
   const [name, features, preVote, checkQuorum] = [answer.ascii(), answer.u32(), fixed(answer.u8()), fixed(answer.u8())];
   const hasTicks = answer.u8() === 1;
   // Adapters that were built with earlier files end here.
   const [shortestElectionTimeoutUs, leaderWithinTimeouts] = answer.isAtEnd ? [0, 0] : [answer.u64(), answer.u32()];
   return {
-    name, features: FEATURES.filter((_, bit) => (features & (1 << bit)) !== 0), hasTicks, shortestElectionTimeoutUs,
+    name,
+    features: FEATURES.filter((_, bit) => (features & (1 << bit)) !== 0),
+    hasTicks,
+    shortestElectionTimeoutUs,
     leaderWithinTimeouts,
     fixed: { ...(preVote === undefined ? {} : { preVote }), ...(checkQuorum === undefined ? {} : { checkQuorum }) },
   };

@@ -3,7 +3,13 @@ import { at } from '../../../base/assert.ts';
 import type { NodeId } from '../../../protocol.ts';
 import { ContractError } from '../host/proposals.ts';
 import {
-  type LibraryHost, type LibraryMembers, type LibraryNode, type LibraryRecord, type LibrarySnapshot, type LibraryStatus, MESSAGE_TYPES,
+  type LibraryHost,
+  type LibraryMembers,
+  type LibraryNode,
+  type LibraryRecord,
+  type LibrarySnapshot,
+  type LibraryStatus,
+  MESSAGE_TYPES,
 } from '../library.ts';
 import { type Channel, LibraryFailure, located } from '../../../runtimes/binary-interface/channel.ts';
 import { AnswerReader, EFFECT, EVENT, RequestWriter } from '../../../runtimes/binary-interface/wire.ts';
@@ -49,7 +55,10 @@ export class ForeignNode implements LibraryNode<Uint8Array> {
     this.connection = connection;
     this.host = host;
     this.number = connection.takeNumber();
-    if (hasTicks) this.tick = () => { this.tell(EVENT.tick); };
+    if (hasTicks)
+      this.tick = () => {
+        this.tell(EVENT.tick);
+      };
     this.life = connection.channel.life;
     writeStart(this.begin(EVENT.start), host);
     try {
@@ -149,7 +158,13 @@ export class ForeignNode implements LibraryNode<Uint8Array> {
     answer.begin(bytes, length);
     const [term, vote, role, leader, commit] = [answer.u64(), answer.u32(), answer.u8(), answer.u32(), answer.u64()];
     if (role >= ROLES.length) throw new ContractError(`its status has the unknown role ${role}`);
-    this.now = { term, vote: vote === 0 ? null : vote, role: at(ROLES, role), leader: leader === 0 ? null : leader, commit };
+    this.now = {
+      term,
+      vote: vote === 0 ? null : vote,
+      role: at(ROLES, role),
+      leader: leader === 0 ? null : leader,
+      commit,
+    };
     while (!answer.isAtEnd) this.carryOut(answer);
     if (this.records.length > 0) throw new ContractError('it has put records that it does not write');
   }
@@ -158,10 +173,18 @@ export class ForeignNode implements LibraryNode<Uint8Array> {
     const { host, records } = this;
     const effect = answer.u8();
     switch (effect) {
-      case EFFECT.send: this.send(answer); break;
+      case EFFECT.send:
+        this.send(answer);
+        break;
       case EFFECT.putState: {
         const [term, vote, commit] = [answer.u64(), answer.u32(), answer.u64()];
-        records.push({ type: 'state', term, vote: vote === 0 ? null : vote, commit, leads: this.now.role === 'leader' && this.now.term === term });
+        records.push({
+          type: 'state',
+          term,
+          vote: vote === 0 ? null : vote,
+          commit,
+          leads: this.now.role === 'leader' && this.now.term === term,
+        });
         break;
       }
       case EFFECT.putEntry: {
@@ -169,41 +192,73 @@ export class ForeignNode implements LibraryNode<Uint8Array> {
         records.push({ type: 'entry', index, term, data: data === '' ? null : data, isOwn });
         break;
       }
-      case EFFECT.truncate: records.push({ type: 'truncate', from: answer.u64() }); break;
+      case EFFECT.truncate:
+        records.push({ type: 'truncate', from: answer.u64() });
+        break;
       case EFFECT.putSnapshot: {
         const [index, term, , data] = [answer.u64(), answer.u64(), answer.u8(), answer.ascii()];
         records.push({ type: 'snapshot', index, term, data });
         break;
       }
-      case EFFECT.putValue: records.push({ type: 'value', key: answer.text(), value: answer.text() }); break;
+      case EFFECT.putValue:
+        records.push({ type: 'value', key: answer.text(), value: answer.text() });
+        break;
       case EFFECT.write: {
         const write = answer.u32();
         this.records = [];
         if (write === 0) host.write(records);
-        else host.write(records, () => { this.stored(write); });
+        else
+          host.write(records, () => {
+            this.stored(write);
+          });
         break;
       }
       case EFFECT.wait:
         this.records = [];
         host.writeAndWait(records);
         break;
-      case EFFECT.apply: host.apply(answer.u64(), answer.ascii()); break;
-      case EFFECT.useMembers: host.useMembers(answer.u64(), readMembers(answer)); break;
-      case EFFECT.confirm: host.confirmRead(answer.u32(), answer.u64()); break;
-      case EFFECT.wake: host.wakeAt(answer.u64()); break;
-      case EFFECT.note: host.note(answer.text()); break;
-      case EFFECT.refuse: this.isRefused = true; break;
-      case EFFECT.fail: throw new LibraryFailure(answer.text());
-      default: throw new ContractError(`it requests something unknown (${effect})`);
+      case EFFECT.apply:
+        host.apply(answer.u64(), answer.ascii());
+        break;
+      case EFFECT.useMembers:
+        host.useMembers(answer.u64(), readMembers(answer));
+        break;
+      case EFFECT.confirm:
+        host.confirmRead(answer.u32(), answer.u64());
+        break;
+      case EFFECT.wake:
+        host.wakeAt(answer.u64());
+        break;
+      case EFFECT.note:
+        host.note(answer.text());
+        break;
+      case EFFECT.refuse:
+        this.isRefused = true;
+        break;
+      case EFFECT.fail:
+        throw new LibraryFailure(answer.text());
+      default:
+        throw new ContractError(`it requests something unknown (${effect})`);
     }
   }
 
   private send(answer: AnswerReader): void {
-    const [to, type, term, entryCount, lastEntryTerm] = [answer.u32(), answer.u8(), answer.u64(), answer.u32(), answer.u64()];
+    const [to, type, term, entryCount, lastEntryTerm] = [
+      answer.u32(),
+      answer.u8(),
+      answer.u64(),
+      answer.u32(),
+      answer.u64(),
+    ];
     const [flags, index, snapshotTerm, body] = [answer.u8(), answer.u64(), answer.u64(), answer.data()];
     if (type >= MESSAGE_TYPES.length) throw new ContractError(`it sends a message of the unknown type ${type}`);
     this.host.send(to, body, {
-      type: at(MESSAGE_TYPES, type), term, entryCount, lastEntryTerm, granted: (flags & 1) !== 0, matchIndex: (flags & 2) === 0 ? -1 : index,
+      type: at(MESSAGE_TYPES, type),
+      term,
+      entryCount,
+      lastEntryTerm,
+      granted: (flags & 1) !== 0,
+      matchIndex: (flags & 2) === 0 ? -1 : index,
       ...((flags & 4) === 0 ? {} : { snapshot: { index, term: snapshotTerm } }),
     });
   }

@@ -47,7 +47,12 @@ export class Clientele {
     this.reads = new HostedReads(server.id, proposals.reads);
     const halfUs = Math.ceil(electionTimeoutMinUs / 2);
     this.readTimer = { type: 'setTimer', timer: 'read', minUs: halfUs, maxUs: halfUs };
-    this.transferTimer = { type: 'setTimer', timer: 'transfer', minUs: electionTimeoutMaxUs, maxUs: electionTimeoutMaxUs };
+    this.transferTimer = {
+      type: 'setTimer',
+      timer: 'transfer',
+      minUs: electionTimeoutMaxUs,
+      maxUs: electionTimeoutMaxUs,
+    };
     const patienceUs = CHANGE_TIMEOUTS * electionTimeoutMaxUs;
     this.changeTimer = { type: 'setTimer', timer: 'change', minUs: patienceUs, maxUs: patienceUs };
   }
@@ -67,7 +72,11 @@ export class Clientele {
       case 'read':
         this.read(request, command);
         return;
-      case 'get': case 'put': case 'append': case 'delete': case 'compareAndSet':
+      case 'get':
+      case 'put':
+      case 'append':
+      case 'delete':
+      case 'compareAndSet':
         if (this.server.role === 'leader') this.propose(request, command);
         else this.redirect(request);
         return;
@@ -78,14 +87,21 @@ export class Clientele {
       case 'takeSnapshot':
         this.reply(request, this.compact() ? this.done() : refuse('nothing-to-compact'));
         return;
-      case 'addLearner': case 'promoteLearner': case 'addVoter': case 'removeNode': case 'changeVoters':
+      case 'addLearner':
+      case 'promoteLearner':
+      case 'addVoter':
+      case 'removeNode':
+      case 'changeVoters':
         if (this.server.role === 'leader') this.beginChange(request, command);
         else this.redirect(request);
         return;
-      case 'openSession': case 'inSession': case 'configuration':
+      case 'openSession':
+      case 'inSession':
+      case 'configuration':
         this.reply(request, { type: 'fail', reason: 'not-supported' });
         return;
-      default: unreachable(command);
+      default:
+        unreachable(command);
     }
   }
 
@@ -122,7 +138,9 @@ export class Clientele {
   }
 
   askAgain(): void {
-    const late = this.reads.askAgain((id) => { this.server.library.read?.(id); });
+    const late = this.reads.askAgain((id) => {
+      this.server.library.read?.(id);
+    });
     for (const request of late) this.reply(request, refuse('no-read-index'));
     if (this.reads.areWaiting) this.server.request(this.readTimer);
   }
@@ -134,7 +152,12 @@ export class Clientele {
 
   /** Answers what can be answered in the new state. */
   endStep(): void {
-    const { server: { role, leader }, transfer, reads, replica } = this;
+    const {
+      server: { role, leader },
+      transfer,
+      reads,
+      replica,
+    } = this;
     if (transfer !== null && leader !== null && role !== 'leader') {
       this.reply(transfer.request, leader === transfer.target ? this.done() : refuse('another-node-leads'));
       this.server.request({ type: 'cancelTimer', timer: 'transfer' });
@@ -173,9 +196,19 @@ export class Clientele {
   }
 
   private beginTransfer(request: RequestId, target: NodeId): void {
-    const { id, adopted: { configuration: { voters } } } = this.server;
-    const refusal = !voters.includes(target) ? 'no-such-node' : target === id ? 'target-already-leads'
-      : this.transfer === null ? null : 'transfer-in-progress';
+    const {
+      id,
+      adopted: {
+        configuration: { voters },
+      },
+    } = this.server;
+    const refusal = !voters.includes(target)
+      ? 'no-such-node'
+      : target === id
+        ? 'target-already-leads'
+        : this.transfer === null
+          ? null
+          : 'transfer-in-progress';
     if (refusal !== null) {
       this.reply(request, refuse(refusal));
       return;

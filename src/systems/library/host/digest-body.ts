@@ -30,7 +30,11 @@ function digestMembers(value: object, sink: Sink, most: number): number {
     digestBytes(value, sink);
     return most;
   }
-  const members: readonly unknown[] = Array.isArray(value) ? value : value instanceof Map || value instanceof Set ? [...value] : Object.values(value);
+  const members: readonly unknown[] = Array.isArray(value)
+    ? value
+    : value instanceof Map || value instanceof Set
+      ? [...value]
+      : Object.values(value);
   sink.word(members.length);
   let left = most;
   for (let i = 0; i < members.length && left > 0; i++) left = digestValue(members[i], sink, left);

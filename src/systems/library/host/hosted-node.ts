@@ -11,7 +11,14 @@ import { Callbacks } from './callbacks.ts';
 import { checkNode } from '../check-definition.ts';
 import { Clientele } from './clientele.ts';
 import type {
-  LibraryHost, LibraryMembers, LibraryNode, LibraryRecord, LibrarySettings, MessageAbout, RaftLibrary, RecoveredDisk,
+  LibraryHost,
+  LibraryMembers,
+  LibraryNode,
+  LibraryRecord,
+  LibrarySettings,
+  MessageAbout,
+  RaftLibrary,
+  RecoveredDisk,
 } from '../library.ts';
 import { isSteady, luckOf } from './node-random.ts';
 import { type Adopted, checkedMembers } from './member-history.ts';
@@ -20,7 +27,15 @@ import { ContractError, type Proposals } from './proposals.ts';
 import { type Applied, Replica } from './replica.ts';
 import { librarySettings } from '../settings.ts';
 import { Ticks } from './ticks.ts';
-import type { Hosted, HostedChange, HostedEffect, HostedEvent, HostedRecord, HostedSignal, HostedState } from '../vocabulary.ts';
+import type {
+  Hosted,
+  HostedChange,
+  HostedEffect,
+  HostedEvent,
+  HostedRecord,
+  HostedSignal,
+  HostedState,
+} from '../vocabulary.ts';
 import { Votes } from './votes.ts';
 
 export class HostedNode implements LibraryHost, HostedState {
@@ -75,7 +90,9 @@ export class HostedNode implements LibraryHost, HostedState {
     const seed = context.drawSeed?.() ?? 0;
     this.random = luckOf(seed, nodes.length);
     this.seed = isSteady(seed) ? null : seed;
-    this.callbacks = new Callbacks(this.seed !== null && library.features?.includes('late-callbacks') === true ? this.random : null);
+    this.callbacks = new Callbacks(
+      this.seed !== null && library.features?.includes('late-callbacks') === true ? this.random : null,
+    );
     this.nowUs = nowUs;
     this.votes = new Votes(id);
     const { tickUs, leaseReads } = this.settings;
@@ -171,14 +188,22 @@ export class HostedNode implements LibraryHost, HostedState {
   }
 
   send(to: NodeId, body: unknown, about: MessageAbout): void {
-    if (to === this.id || !this.nodes.includes(to)) throw new ContractError(`it sent a message to node ${to}, but the others are ${this.nodes.filter((node) => node !== this.id).join(', ')}`);
+    if (to === this.id || !this.nodes.includes(to))
+      throw new ContractError(
+        `it sent a message to node ${to}, but the others are ${this.nodes.filter((node) => node !== this.id).join(', ')}`,
+      );
     if (this.blocked === null) this.request({ type: 'send', to, message: messageOf(about, body) });
-    else this.blocked.push(() => { this.send(to, body, about); });
+    else
+      this.blocked.push(() => {
+        this.send(to, body, about);
+      });
   }
 
   write(records: readonly LibraryRecord[], done?: () => void): void {
     if (this.blocked !== null) {
-      this.blocked.push(() => { this.write(records, done); });
+      this.blocked.push(() => {
+        this.write(records, done);
+      });
       return;
     }
     const changes = records.map((record) => this.replica.changeOf(record));
@@ -188,12 +213,18 @@ export class HostedNode implements LibraryHost, HostedState {
       if (delta.length > 0) this.request({ type: 'persist', delta, then: [] });
       return;
     }
-    this.request({ type: 'persist', delta, then: [{ type: 'resume', signal: { type: 'stored', write: this.callbacks.add(done) } }] });
+    this.request({
+      type: 'persist',
+      delta,
+      then: [{ type: 'resume', signal: { type: 'stored', write: this.callbacks.add(done) } }],
+    });
   }
 
   writeAndWait(records: readonly LibraryRecord[]): void {
     if (this.blocked !== null) {
-      this.blocked.push(() => { this.writeAndWait(records); });
+      this.blocked.push(() => {
+        this.writeAndWait(records);
+      });
       return;
     }
     if (records.length === 0) return;
@@ -203,22 +234,35 @@ export class HostedNode implements LibraryHost, HostedState {
     // What the library has applied is committed, although its status is not known yet.
     this.commitIndex = Math.max(this.commitIndex, this.lastApplied);
     // Until the write is durable, nobody sees what else the node has done in this event.
-    this.blocked = [() => { this.takeWritten(changes); }];
+    this.blocked = [
+      () => {
+        this.takeWritten(changes);
+      },
+    ];
   }
 
   apply(index: number, data: string | null): void {
     if (this.blocked === null) this.tellApplied(this.replica.apply(index, data));
-    else this.blocked.push(() => { this.apply(index, data); });
+    else
+      this.blocked.push(() => {
+        this.apply(index, data);
+      });
   }
 
   useMembers(index: number, members: LibraryMembers): void {
     if (this.blocked === null) this.replica.members.use(index, checkedMembers(members, this.nodes));
-    else this.blocked.push(() => { this.useMembers(index, members); });
+    else
+      this.blocked.push(() => {
+        this.useMembers(index, members);
+      });
   }
 
   confirmRead(id: number, index: number): void {
     if (this.blocked === null) this.clients.confirmRead(id, index);
-    else this.blocked.push(() => { this.confirmRead(id, index); });
+    else
+      this.blocked.push(() => {
+        this.confirmRead(id, index);
+      });
   }
 
   wakeAt(us: Micros): void {
@@ -233,7 +277,9 @@ export class HostedNode implements LibraryHost, HostedState {
   // ---- Events ----
 
   private handle(event: HostedEvent): void {
-    this.ticks?.makeUp(this.nowUs, () => { this.library.tick?.(); });
+    this.ticks?.makeUp(this.nowUs, () => {
+      this.library.tick?.();
+    });
     // After the step in which the entries were applied, so that everybody sees them before they are dropped.
     if (this.replica.isSnapshotDue(this.snapshotEntries)) this.clients.compact();
     switch (event.type) {
@@ -263,11 +309,20 @@ export class HostedNode implements LibraryHost, HostedState {
         this.callbacks.makeUp();
         this.library.wake?.();
         break;
-      case 'election': if (this.canCampaign && isVoter(this.adopted.configuration, this.id)) this.library.campaign?.(); break;
-      case 'read': this.clients.askAgain(); break;
-      case 'transfer': this.clients.giveUpTransfer(); break;
-      case 'change': this.clients.giveUpChange(); break;
-      default: throw new ContractError(`an unknown timer fired: ${timer}`);
+      case 'election':
+        if (this.canCampaign && isVoter(this.adopted.configuration, this.id)) this.library.campaign?.();
+        break;
+      case 'read':
+        this.clients.askAgain();
+        break;
+      case 'transfer':
+        this.clients.giveUpTransfer();
+        break;
+      case 'change':
+        this.clients.giveUpChange();
+        break;
+      default:
+        throw new ContractError(`an unknown timer fired: ${timer}`);
     }
   }
 
@@ -279,7 +334,8 @@ export class HostedNode implements LibraryHost, HostedState {
     }
     // Events that have come up while the node waited are handled one by one.
     const [event] = this.deferred;
-    if (this.blocked === null && event !== undefined) this.request({ type: 'resume', signal: { type: 'deferred', event } });
+    if (this.blocked === null && event !== undefined)
+      this.request({ type: 'resume', signal: { type: 'deferred', event } });
   }
 
   /** The write that the node waited for is durable. The node continues until it must wait again. */

@@ -20,10 +20,16 @@ export class MemberChanges {
 
   /** Returns the answer if it is known already. */
   begin(leader: Leader, request: RequestId, change: Change): Answer<Result> | null {
-    const { nodes, adopted: { index, configuration }, commitIndex, library } = leader;
+    const {
+      nodes,
+      adopted: { index, configuration },
+      commitIndex,
+      library,
+    } = leader;
     const named = change.type === 'changeVoters' ? change.voters : [change.node];
     if (named.some((node) => !nodes.includes(node))) return refuse('no-such-node');
-    if (this.pending !== null || configuration.oldVoters !== null || index > commitIndex) return refuse('change-in-progress');
+    if (this.pending !== null || configuration.oldVoters !== null || index > commitIndex)
+      return refuse('change-in-progress');
     const objection = membershipRules.objectionTo(configuration, change);
     if (objection !== null) return refuse(objection);
     const target = { ...membershipRules.changed(configuration, change), oldVoters: null };
@@ -34,8 +40,12 @@ export class MemberChanges {
   }
 
   /** Returns the request whose change is complete, or null. */
-  completed({ adopted: { index, configuration }, commitIndex }: Pick<Leader, 'adopted' | 'commitIndex'>): RequestId | null {
-    if (this.pending === null || index > commitIndex || !isSameConfiguration(configuration, this.pending.target)) return null;
+  completed({
+    adopted: { index, configuration },
+    commitIndex,
+  }: Pick<Leader, 'adopted' | 'commitIndex'>): RequestId | null {
+    if (this.pending === null || index > commitIndex || !isSameConfiguration(configuration, this.pending.target))
+      return null;
     return this.giveUp();
   }
 

@@ -10,14 +10,24 @@ export interface Adopted {
 }
 
 /** Throws if these can't be the members of a cluster with these nodes. */
-export function checkedMembers({ voters, oldVoters = null, learners = NONE }: Partial<Configuration>, nodes: readonly NodeId[]): Configuration {
+export function checkedMembers(
+  { voters, oldVoters = null, learners = NONE }: Partial<Configuration>,
+  nodes: readonly NodeId[],
+): Configuration {
   const lists = [voters ?? NONE, oldVoters ?? NONE, learners];
   const unknown = lists.flat().find((node) => !nodes.includes(node));
-  if (unknown !== undefined) throw new ContractError(`it uses node ${unknown} as a member, but the nodes are ${nodes.join(', ')}`);
-  const [ascendingVoters = NONE, ascendingOld = NONE, ascendingLearners = NONE] = lists.map((list) => [...new Set(list)].sort((one, other) => one - other));
+  if (unknown !== undefined)
+    throw new ContractError(`it uses node ${unknown} as a member, but the nodes are ${nodes.join(', ')}`);
+  const [ascendingVoters = NONE, ascendingOld = NONE, ascendingLearners = NONE] = lists.map((list) =>
+    [...new Set(list)].sort((one, other) => one - other),
+  );
   if (ascendingVoters.length === 0) throw new ContractError('it uses members without a voter');
   // An empty list means the same as null: there is no second majority.
-  return { voters: ascendingVoters, oldVoters: ascendingOld.length === 0 ? null : ascendingOld, learners: ascendingLearners };
+  return {
+    voters: ascendingVoters,
+    oldVoters: ascendingOld.length === 0 ? null : ascendingOld,
+    learners: ascendingLearners,
+  };
 }
 
 const NONE: readonly NodeId[] = [];

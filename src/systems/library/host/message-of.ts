@@ -8,7 +8,13 @@ export function messageOf(about: MessageAbout, body: unknown): HostedMessage {
   const isVote = type === 'requestVoteReply' || type === 'requestPreVoteReply';
   const isAcknowledgement = type === 'appendEntriesReply' || type === 'installSnapshotReply';
   return {
-    type, term, entryCount: hasEntries ? entryCount : 0, lastEntryTerm: hasEntries ? lastEntryTerm : 0, granted: isVote && granted,
-    matchIndex: isAcknowledgement ? matchIndex : -1, snapshot: type === 'installSnapshot' ? snapshot ?? null : null, body,
+    type,
+    term,
+    entryCount: hasEntries ? entryCount : 0,
+    lastEntryTerm: hasEntries ? lastEntryTerm : 0,
+    granted: isVote && granted,
+    matchIndex: isAcknowledgement ? matchIndex : -1,
+    snapshot: type === 'installSnapshot' ? (snapshot ?? null) : null,
+    body,
   };
 }

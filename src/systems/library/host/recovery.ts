@@ -22,7 +22,12 @@ export function recover(records: readonly (HostedRecord | Damaged)[]): Recovered
 }
 
 class Recovery {
-  private state: Omit<HostedChange & { readonly type: 'hardState' }, 'type'> = { term: 0, votedFor: null, commit: 0, leads: false };
+  private state: Omit<HostedChange & { readonly type: 'hardState' }, 'type'> = {
+    term: 0,
+    votedFor: null,
+    commit: 0,
+    leads: false,
+  };
   private snapshot: LibrarySnapshot | null = null;
   private entries: Entry[] = [];
   private readonly values = new Map<string, string>();
@@ -33,7 +38,10 @@ class Recovery {
         this.state = change;
         return;
       case 'append': {
-        const { index, entry: { term, data, isOwn } } = change;
+        const {
+          index,
+          entry: { term, data, isOwn },
+        } = change;
         this.entries.length = index - this.firstIndex;
         this.entries.push({ type: 'entry', index, term, data, ...(isOwn ? { isOwn } : {}) });
         return;
@@ -51,14 +59,27 @@ class Recovery {
       case 'value':
         this.values.set(change.key, change.value);
         return;
-      default: unreachable(change);
+      default:
+        unreachable(change);
     }
   }
 
   contents(): RecoveredDisk {
-    const { state: { term, votedFor: vote, commit, leads }, snapshot, entries } = this;
+    const {
+      state: { term, votedFor: vote, commit, leads },
+      snapshot,
+      entries,
+    } = this;
     const [first, last] = [this.firstIndex - 1, this.firstIndex + entries.length - 1];
-    return { term, vote, leads, commit: Math.max(first, Math.min(commit, last)), snapshot, entries, values: Object.fromEntries(this.values) };
+    return {
+      term,
+      vote,
+      leads,
+      commit: Math.max(first, Math.min(commit, last)),
+      snapshot,
+      entries,
+      values: Object.fromEntries(this.values),
+    };
   }
 
   private get firstIndex(): number {

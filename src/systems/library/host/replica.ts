@@ -39,12 +39,24 @@ export class Replica {
   /** Converts a record of the library to one of the journal. */
   changeOf(record: LibraryRecord): HostedChange {
     switch (record.type) {
-      case 'state': return { type: 'hardState', term: record.term, votedFor: record.vote, commit: record.commit, leads: record.leads ?? false };
-      case 'entry': return { type: 'append', index: record.index, entry: this.entryOf(record) };
-      case 'truncate': return { type: 'truncate', fromIndex: record.from };
-      case 'snapshot': return { type: 'snapshot', snapshot: { index: record.index, term: record.term, data: record.data } };
-      case 'value': return { type: 'value', key: record.key, value: record.value };
-      default: return refuseRecord(record);
+      case 'state':
+        return {
+          type: 'hardState',
+          term: record.term,
+          votedFor: record.vote,
+          commit: record.commit,
+          leads: record.leads ?? false,
+        };
+      case 'entry':
+        return { type: 'append', index: record.index, entry: this.entryOf(record) };
+      case 'truncate':
+        return { type: 'truncate', fromIndex: record.from };
+      case 'snapshot':
+        return { type: 'snapshot', snapshot: { index: record.index, term: record.term, data: record.data } };
+      case 'value':
+        return { type: 'value', key: record.key, value: record.value };
+      default:
+        return refuseRecord(record);
     }
   }
 
@@ -53,24 +65,29 @@ export class Replica {
     const { log } = this;
     switch (change.type) {
       case 'hardState':
-      case 'value': return;
+      case 'value':
+        return;
       case 'append': {
         const { index, entry } = change;
         if (index <= log.baseIndex || index > log.lastIndex + 1) {
-          throw new ContractError(`it wrote entry ${index} to a log with the entries ${log.firstIndex} to ${log.lastIndex}`);
+          throw new ContractError(
+            `it wrote entry ${index} to a log with the entries ${log.firstIndex} to ${log.lastIndex}`,
+          );
         }
         if (index <= log.lastIndex) log.truncateFrom(index);
         log.append(entry);
         return;
       }
       case 'truncate':
-        if (change.fromIndex <= log.baseIndex) throw new ContractError(`it removed entry ${change.fromIndex}, which is part of a snapshot`);
+        if (change.fromIndex <= log.baseIndex)
+          throw new ContractError(`it removed entry ${change.fromIndex}, which is part of a snapshot`);
         if (change.fromIndex <= log.lastIndex) log.truncateFrom(change.fromIndex);
         return;
       case 'snapshot':
         this.install(change.snapshot);
         return;
-      default: unreachable(change);
+      default:
+        unreachable(change);
     }
   }
 
@@ -102,13 +119,17 @@ export class Replica {
   isSnapshotDue(entries: number): boolean {
     const { lastGiven, snapshot, members } = this;
     if (entries > 0 && lastGiven - (snapshot?.index ?? 0) >= entries) return true;
-    return snapshot !== null && snapshot.configurationIndex < members.current.index && members.current.index <= lastGiven;
+    return (
+      snapshot !== null && snapshot.configurationIndex < members.current.index && members.current.index <= lastGiven
+    );
   }
 
   /** A snapshot of the current state, or null if it would replace nothing. */
   takeSnapshot(): LibrarySnapshot | null {
     const { lastGiven: index, log } = this;
-    return index <= log.baseIndex ? null : { index, term: log.termAt(index), data: this.machine.snapshot(this.members.at(index)) };
+    return index <= log.baseIndex
+      ? null
+      : { index, term: log.termAt(index), data: this.machine.snapshot(this.members.at(index)) };
   }
 
   private applyEntry(index: number, proposal: Proposal | null): Applied {
@@ -120,7 +141,8 @@ export class Replica {
   private install({ index, term, data }: LibrarySnapshot): void {
     const contents = contentsOf(data);
     const { members } = contents;
-    if (members !== undefined && members.index > this.members.current.index) this.members.use(members.index, members.configuration);
+    if (members !== undefined && members.index > this.members.current.index)
+      this.members.use(members.index, members.configuration);
     // The node can have applied more than its own snapshot contains.
     const machine = index > this.lastApplied ? this.machine : new HostedStateMachine();
     machine.restore(contents);
@@ -142,10 +164,19 @@ export class Replica {
   private entryOf({ term, data, isOwn = false }: LibraryRecord & { readonly type: 'entry' }): HostedEntry {
     if (isOwn) {
       const text = data ?? '';
-      return { term, timeUs: 0, command: null, hash: hashWords(term, hashText(text)), bytes: text.length, data: text, isOwn };
+      return {
+        term,
+        timeUs: 0,
+        command: null,
+        hash: hashWords(term, hashText(text)),
+        bytes: text.length,
+        data: text,
+        isOwn,
+      };
     }
     const proposal = this.proposalOf(data);
-    if (proposal === null) return { term, timeUs: 0, command: null, hash: hashWords(term, 0), bytes: 0, data: null, isOwn };
+    if (proposal === null)
+      return { term, timeUs: 0, command: null, hash: hashWords(term, 0), bytes: 0, data: null, isOwn };
     const { command, hash, data: text } = proposal;
     return { term, timeUs: 0, command, hash: hashWords(term, hash), bytes: text.length, data: text, isOwn };
   }
@@ -157,7 +188,9 @@ export class Replica {
 
 /** An adapter in JavaScript can write anything. */
 function refuseRecord(record: never): never {
-  throw new ContractError(`it wrote a record of an unknown type: ${JSON.stringify(record)}; the types are state, entry, truncate, snapshot and value`);
+  throw new ContractError(
+    `it wrote a record of an unknown type: ${JSON.stringify(record)}; the types are state, entry, truncate, snapshot and value`,
+  );
 }
 
 const NONE: readonly Applied[] = [];

@@ -35,9 +35,12 @@ const nodes = z.array(z.int()).readonly();
 
 const contents = z.strictObject({
   slots: z.array(z.tuple([z.string(), z.union([z.string(), z.number()])])),
-  members: z.strictObject({
-    index: z.int(), configuration: z.strictObject({ voters: nodes, oldVoters: nodes.nullable(), learners: nodes }),
-  }).optional(),
+  members: z
+    .strictObject({
+      index: z.int(),
+      configuration: z.strictObject({ voters: nodes, oldVoters: nodes.nullable(), learners: nodes }),
+    })
+    .optional(),
 });
 
 /** Without `members`, they have never changed. */

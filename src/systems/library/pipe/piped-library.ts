@@ -18,10 +18,16 @@ export function pipedLibrary(command: string): System {
   const program = new Program(command);
   const answer = firstCall(() => program.ask(descriptionSchema, { event: 'describe' }));
   program.name = answer.name;
-  const { ticks, repeatable, fixed: { preVote, checkQuorum }, ...description } = answer;
+  const {
+    ticks,
+    repeatable,
+    fixed: { preVote, checkQuorum },
+    ...description
+  } = answer;
   let nodes = 0;
   return raftLibrary({
-    ...description, isRepeatable: repeatable,
+    ...description,
+    isRepeatable: repeatable,
     fixed: { ...(preVote === undefined ? {} : { preVote }), ...(checkQuorum === undefined ? {} : { checkQuorum }) },
     start: (host) => new PipedNode(program, host, ++nodes, ticks),
   });
@@ -38,16 +44,21 @@ class Program {
 
   constructor(command: string) {
     this.command = command;
-    process.once('exit', () => { this.running?.process.end(); });
+    process.once('exit', () => {
+      this.running?.process.end();
+    });
   }
 
   ask<Schema extends z.ZodType>(schema: Schema, question: object): z.output<Schema> {
-    const { process: child, lines } = this.running ??= this.start();
+    const { process: child, lines } = (this.running ??= this.start());
     try {
-      return read(schema, child.ask(() => {
-        lines.send(JSON.stringify(question));
-        return lines.receive();
-      }));
+      return read(
+        schema,
+        child.ask(() => {
+          lines.send(JSON.stringify(question));
+          return lines.receive();
+        }),
+      );
     } catch (error) {
       // After a wrong line, nobody knows which event the next one answers.
       child.end();
@@ -75,7 +86,10 @@ class PipedNode implements LibraryNode {
     this.program = program;
     this.host = host;
     this.node = node;
-    if (hasTicks) this.tick = () => { this.tell('tick'); };
+    if (hasTicks)
+      this.tick = () => {
+        this.tell('tick');
+      };
     const { id, voters, members, settings, disk, seed } = host;
     this.tell('start', { id, voters, members, settings, disk, seed, random: host.random() });
     this.life = program.life;
@@ -149,14 +163,28 @@ class PipedNode implements LibraryNode {
       }
       case 'write':
         if (request.id === 0) host.write(request.records);
-        else host.write(request.records, () => { this.tell('stored', { id: request.id }); });
+        else
+          host.write(request.records, () => {
+            this.tell('stored', { id: request.id });
+          });
         return;
-      case 'writeAndWait': host.writeAndWait(request.records); return;
-      case 'apply': host.apply(request.index, request.data); return;
-      case 'useMembers': host.useMembers(request.index, request.members); return;
-      case 'confirmRead': host.confirmRead(request.id, request.index); return;
-      case 'wakeAt': host.wakeAt(request.us); return;
-      case 'note': host.note(request.line);
+      case 'writeAndWait':
+        host.writeAndWait(request.records);
+        return;
+      case 'apply':
+        host.apply(request.index, request.data);
+        return;
+      case 'useMembers':
+        host.useMembers(request.index, request.members);
+        return;
+      case 'confirmRead':
+        host.confirmRead(request.id, request.index);
+        return;
+      case 'wakeAt':
+        host.wakeAt(request.us);
+        return;
+      case 'note':
+        host.note(request.line);
     }
   }
 }

@@ -12,7 +12,13 @@ const data = z.string().nullable();
 const snapshot = { index: count, term: count, data: z.string() };
 
 const record = z.discriminatedUnion('type', [
-  z.strictObject({ type: z.literal('state'), term: count, vote: node.nullable(), commit: count, leads: z.boolean().default(false) }),
+  z.strictObject({
+    type: z.literal('state'),
+    term: count,
+    vote: node.nullable(),
+    commit: count,
+    leads: z.boolean().default(false),
+  }),
   z.strictObject({ type: z.literal('entry'), index: count, term: count, data, isOwn: z.boolean().default(false) }),
   z.strictObject({ type: z.literal('truncate'), from: count }),
   z.strictObject({ type: z.literal('snapshot'), ...snapshot }),
@@ -20,12 +26,20 @@ const record = z.discriminatedUnion('type', [
 ]);
 
 const about = z.strictObject({
-  type: z.enum(MESSAGE_TYPES), term: count, entryCount: count.default(0), lastEntryTerm: count.default(0), granted: z.boolean().default(false),
+  type: z.enum(MESSAGE_TYPES),
+  term: count,
+  entryCount: count.default(0),
+  lastEntryTerm: count.default(0),
+  granted: z.boolean().default(false),
   matchIndex: z.int().min(-1).default(-1),
   snapshot: z.strictObject({ index: count, term: count }).nullable().default(null),
 });
 
-const members = z.strictObject({ voters: z.array(node), oldVoters: z.array(node).nullable().default(null), learners: z.array(node).default([]) });
+const members = z.strictObject({
+  voters: z.array(node),
+  oldVoters: z.array(node).nullable().default(null),
+  learners: z.array(node).default([]),
+});
 
 const request = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('send'), to: node, about, body: z.json() }),
@@ -44,7 +58,11 @@ export const answerSchema = z.union([
   z.strictObject({ error: z.string() }),
   z.strictObject({
     status: z.strictObject({
-      term: count, vote: node.nullable(), role: z.enum(['follower', 'preCandidate', 'candidate', 'leader']), leader: node.nullable(), commit: count,
+      term: count,
+      vote: node.nullable(),
+      role: z.enum(['follower', 'preCandidate', 'candidate', 'leader']),
+      leader: node.nullable(),
+      commit: count,
     }),
     do: z.array(request).default([]),
     refused: z.boolean().default(false),
@@ -55,7 +73,21 @@ export const stoppedSchema = z.strictObject({});
 
 export const descriptionSchema = z.strictObject({
   name: z.string().regex(/^[a-z][a-z0-9-]*$/, 'must be in kebab-case'),
-  features: z.array(z.enum(['reads', 'leases', 'campaign', 'transfer', 'snapshots', 'membership', 'joint-changes', 'late-callbacks', 'resumed-leaders'])).default([]),
+  features: z
+    .array(
+      z.enum([
+        'reads',
+        'leases',
+        'campaign',
+        'transfer',
+        'snapshots',
+        'membership',
+        'joint-changes',
+        'late-callbacks',
+        'resumed-leaders',
+      ]),
+    )
+    .default([]),
   fixed: z.strictObject({ preVote: z.boolean(), checkQuorum: z.boolean() }).partial().default({}),
   ticks: z.boolean().default(true),
   shortestElectionTimeoutUs: count.default(0),

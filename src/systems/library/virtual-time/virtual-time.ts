@@ -18,7 +18,9 @@ import { VirtualProcess } from '../../../runtimes/javascript/virtual-process.ts'
  * `await onVirtualTime(new URL('node.js', import.meta.url))`.
  */
 export async function onVirtualTime(module: URL | string): Promise<RaftLibrary['start']> {
-  const image = await loadImage(typeof module === 'string' && !module.startsWith('file:') ? module : fileURLToPath(module));
+  const image = await loadImage(
+    typeof module === 'string' && !module.startsWith('file:') ? module : fileURLToPath(module),
+  );
   return (host) => startNode(image, host);
 }
 
@@ -33,7 +35,8 @@ function startNode(image: Image, host: LibraryHost): LibraryNode {
   const enter = <T>(body: () => T): T => {
     const result = process.during(body);
     if (machine.failure !== null) throw machine.failure;
-    if (process.exitCode !== null) throw new Error(machine.lastLines() || `the library ended its process with the code ${process.exitCode}`);
+    if (process.exitCode !== null)
+      throw new Error(machine.lastLines() || `the library ended its process with the code ${process.exitCode}`);
     if (process.wakeAtUs !== wakeAtUs) {
       wakeAtUs = process.wakeAtUs;
       if (wakeAtUs !== Infinity) host.wakeAt(wakeAtUs);
@@ -41,13 +44,21 @@ function startNode(image: Image, host: LibraryHost): LibraryNode {
     return result;
   };
   const node = enter(() => process.guest.startNode(outsideOf(host, machine, enter)));
-  const methods = node.methods.map((name) => [name, (...given: unknown[]): unknown => {
-    const result = enter(() => node.call(name, JSON.stringify(given)));
-    return result === undefined ? undefined : JSON.parse(result);
-  }] as const);
+  const methods = node.methods.map(
+    (name) =>
+      [
+        name,
+        (...given: unknown[]): unknown => {
+          const result = enter(() => node.call(name, JSON.stringify(given)));
+          return result === undefined ? undefined : JSON.parse(result);
+        },
+      ] as const,
+  );
   const wake = (): void => {
     wakeAtUs = Infinity;
-    enter(() => { process.guest.wake(); });
+    enter(() => {
+      process.guest.wake();
+    });
   };
   const made: unknown = { ...Object.fromEntries(methods), wake };
   assert(isNode(made), 'the node lacks methods');
@@ -57,13 +68,26 @@ function startNode(image: Image, host: LibraryHost): LibraryNode {
 function outsideOf(host: LibraryHost, machine: NodeMachine, enter: (body: () => void) => void): NodeHost {
   const { id, voters, members, settings, disk, seed } = host;
   return {
-    values: JSON.stringify({ id, voters, members, settings, disk, seed }), now: () => host.now(),
+    values: JSON.stringify({ id, voters, members, settings, disk, seed }),
+    now: () => host.now(),
     random: () => host.random(),
     request: (method, given, done) => {
       const values = parsedList(given);
       const call: unknown = Reflect.get(host, method);
       try {
-        if (typeof call === 'function') Reflect.apply(call, host, done === undefined ? values : [...values, () => { enter(done); }]);
+        if (typeof call === 'function')
+          Reflect.apply(
+            call,
+            host,
+            done === undefined
+              ? values
+              : [
+                  ...values,
+                  () => {
+                    enter(done);
+                  },
+                ],
+          );
       } catch (error) {
         machine.fail(error);
         throw error;

@@ -21,9 +21,10 @@ export class Availability {
   finding(): Finding | null {
     const { requests, successes, wanted, firstFailure } = this;
     if (requests === 0 || successes >= wanted * requests) return null;
-    const share = `${(100 * successes / requests).toFixed(1)} %`;
+    const share = `${((100 * successes) / requests).toFixed(1)} %`;
     return {
-      clause: 'unavailable', involves: firstFailure === null ? [] : [firstFailure],
+      clause: 'unavailable',
+      involves: firstFailure === null ? [] : [firstFailure],
       message: `Only ${successes} of ${requests} requests succeeded (${share}), but ${100 * wanted} % must.`,
     };
   }

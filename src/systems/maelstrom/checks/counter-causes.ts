@@ -11,12 +11,14 @@ const MOST_ADDS = 3;
 const MOST_SERVICE_ANSWERS = 8;
 
 export function withAdds(
-  finding: Finding, operations: readonly RecordedOperation[], services: ServiceAnswers,
+  finding: Finding,
+  operations: readonly RecordedOperation[],
+  services: ServiceAnswers,
 ): Finding {
   const adds = operations.filter(({ name, result }) => name === 'add' && result !== 'fail');
   if (finding.clause !== 'impossible-value' || adds.length === 0 || adds.length > MOST_ADDS) return finding;
-  const events = adds.flatMap(({ call, answer }) => [call.line, ...answer === null ? [] : [answer.line]]);
+  const events = adds.flatMap(({ call, answer }) => [call.line, ...(answer === null ? [] : [answer.line])]);
   const served = services.between(Math.min(...events), Math.max(...events));
   const shown = served.length <= MOST_SERVICE_ANSWERS ? served : [];
-  return { ...finding, involves: [...finding.involves ?? [], ...events, ...shown] };
+  return { ...finding, involves: [...(finding.involves ?? []), ...events, ...shown] };
 }

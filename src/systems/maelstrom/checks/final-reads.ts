@@ -26,7 +26,8 @@ interface Loss extends MissedMessage {
 
 /** The member of a request with the new element, and the member of a read with all elements. */
 const SETS: { readonly [name in WorkloadName]?: readonly [element: string, elements: string] } = {
-  'broadcast': ['message', 'messages'], 'g-set': ['element', 'value'],
+  'broadcast': ['message', 'messages'],
+  'g-set': ['element', 'value'],
 };
 const MOST_SHOWN = 5;
 const MOST_LOSSES = 10_000;
@@ -53,7 +54,8 @@ export class FinalReads {
   }
 
   asked(operation: number, node: NodeId, { event, nowUs }: Moment): void {
-    if (!this.reads.has(operation)) this.reads.set(operation, { node, askedAt: event, askedUs: nowUs, answeredAt: 0, reply: null });
+    if (!this.reads.has(operation))
+      this.reads.set(operation, { node, askedAt: event, askedUs: nowUs, answeredAt: 0, reply: null });
   }
 
   answered(operation: number, reply: JsonObject, event: number): void {
@@ -77,7 +79,9 @@ export class FinalReads {
       const present = new Set(elements.map(exactJsonText));
       return [{ node, answeredAt, missing: [...this.elements.keys()].filter((element) => !present.has(element)) }];
     });
-    const [worst] = lacking.filter(({ missing }) => missing.length > 0).sort((a, b) => b.missing.length - a.missing.length || a.node - b.node);
+    const [worst] = lacking
+      .filter(({ missing }) => missing.length > 0)
+      .sort((a, b) => b.missing.length - a.missing.length || a.node - b.node);
     if (worst === undefined) return null;
     const { node, missing, answeredAt } = worst;
     const [first = ''] = missing;
@@ -85,10 +89,13 @@ export class FinalReads {
     const lost = this.losses.find(({ text }) => mentions(text, first));
     const shown = `${missing.slice(0, MOST_SHOWN).join(', ')}${missing.length > MOST_SHOWN ? ', …' : ''}`;
     return {
-      clause: 'lost', node, involves: [this.elements.get(first) ?? 0, answeredAt],
+      clause: 'lost',
+      node,
+      involves: [this.elements.get(first) ?? 0, answeredAt],
       ...(lost === undefined ? {} : { missed: [{ sentAt: lost.sentAt, to: lost.to }] }),
-      message: `The last read of ${nodeName(node)} lacks ${missing.length} of ${this.elements.size} acknowledged elements: ${shown}. `
-        + `${holders.length === 0 ? `No node has ${first}` : `${first} is on ${holders.join(', ')}`}.`,
+      message:
+        `The last read of ${nodeName(node)} lacks ${missing.length} of ${this.elements.size} acknowledged elements: ${shown}. ` +
+        `${holders.length === 0 ? `No node has ${first}` : `${first} is on ${holders.join(', ')}`}.`,
     };
   }
 }

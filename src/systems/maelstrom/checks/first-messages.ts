@@ -21,8 +21,11 @@ export class FirstMessages {
 
   constructor(settings: MaelstromSettings, node: NodeId, nodes: readonly NodeId[]) {
     const [name, names] = [nodeName(node), nodes.map(nodeName)];
-    this.open = bodies(settings, name, names)
-      .map((body, i) => ({ id: i + 1, type: typeIn(body), line: lineOf(i + 1, TESTER, name, { ...body, msg_id: i + 1 }) }));
+    this.open = bodies(settings, name, names).map((body, i) => ({
+      id: i + 1,
+      type: typeIn(body),
+      line: lineOf(i + 1, TESTER, name, { ...body, msg_id: i + 1 }),
+    }));
   }
 
   /** The type of the message that the program must answer now. Null: it has answered all of them. */
@@ -51,7 +54,10 @@ export class FirstMessages {
     const [first, next] = this.open;
     if (first?.id !== id) return [];
     if (typeIn(body) !== `${first.type}_ok`) {
-      return { clause: 'malformed-reply', text: `must answer "${first.type}" with "${first.type}_ok", but printed ${quoted(line)}` };
+      return {
+        clause: 'malformed-reply',
+        text: `must answer "${first.type}" with "${first.type}_ok", but printed ${quoted(line)}`,
+      };
     }
     this.open.shift();
     return next === undefined ? this.held.splice(0) : [next.line];
@@ -63,7 +69,11 @@ function isReply(line: string): boolean {
   return !('clause' in message) && (message.body['in_reply_to'] ?? null) !== null;
 }
 
-function bodies({ workloadName, topology }: MaelstromSettings, node: string, nodes: readonly string[]): readonly JsonObject[] {
+function bodies(
+  { workloadName, topology }: MaelstromSettings,
+  node: string,
+  nodes: readonly string[],
+): readonly JsonObject[] {
   const init = { type: 'init', node_id: node, node_ids: nodes };
   return workloadName === 'broadcast' ? [init, { type: 'topology', topology: topologyOf(topology, nodes) }] : [init];
 }

@@ -22,14 +22,16 @@ import type { JsonObject, Maelstrom, MaelstromNode, MaelstromSettings } from '..
 import { WORKLOADS } from '../workloads/workloads.ts';
 
 const CHECKERS = {
-  'protocol': { class: 'outcome', source: 'https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md' },
-  'answers': { class: 'outcome', source: 'docs/maelstrom.md, how the test works' },
-  'history': { class: 'client', source: 'https://github.com/jepsen-io/maelstrom/blob/main/doc/workloads.md' },
+  protocol: { class: 'outcome', source: 'https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md' },
+  answers: { class: 'outcome', source: 'docs/maelstrom.md, how the test works' },
+  history: { class: 'client', source: 'https://github.com/jepsen-io/maelstrom/blob/main/doc/workloads.md' },
 } as const satisfies Record<string, { readonly class: CheckerClass; readonly source: string }>;
 type CheckerId = keyof typeof CHECKERS;
 
 export const maelstromCheckers: readonly CheckerName[] = [
-  { name: 'protocol', class: 'outcome' }, { name: 'answers', class: 'outcome' }, { name: 'history', class: 'client' },
+  { name: 'protocol', class: 'outcome' },
+  { name: 'answers', class: 'outcome' },
+  { name: 'history', class: 'client' },
 ];
 
 export function inspectMaelstrom(settings: MaelstromSettings, moment: Moment): Inspection {
@@ -41,7 +43,11 @@ export function inspectMaelstrom(settings: MaelstromSettings, moment: Moment): I
 /** A campaign lists the goals that no run has reached, so users see which requests never succeed. */
 function goalsOf({ workloadName, nemesis }: MaelstromSettings): readonly string[] {
   const replies = Object.keys(WORKLOADS[workloadName].replies).map(replyGoal);
-  return ['a client was answered', ...replies, ...nemesis.includes('crash') ? ['a node restarted', 'a file survived a crash'] : []];
+  return [
+    'a client was answered',
+    ...replies,
+    ...(nemesis.includes('crash') ? ['a node restarted', 'a file survived a crash'] : []),
+  ];
 }
 
 function replyGoal(type: string): string {
@@ -88,8 +94,16 @@ class Inspector {
       if (event.type === 'request') this.requests.arrived(event.request, event.command);
       this.checkOutput(node);
     },
-    sent: (from, to) => { this.reached(to === this.settings.services || from === this.settings.services ? 'a service was used' : 'nodes exchanged messages'); },
-    undelivered: (_from, to, { text }, _reason, sentAt) => { this.finalReads.lost(text, sentAt, to); },
+    sent: (from, to) => {
+      this.reached(
+        to === this.settings.services || from === this.settings.services
+          ? 'a service was used'
+          : 'nodes exchanged messages',
+      );
+    },
+    undelivered: (_from, to, { text }, _reason, sentAt) => {
+      this.finalReads.lost(text, sentAt, to);
+    },
     invoked: (client, operation, command) => {
       const { finalWrites = [] } = WORKLOADS[this.settings.workloadName];
       const isFinalWrite = this.isFinal(client) && finalWrites.includes(command.body);
@@ -115,7 +129,8 @@ class Inspector {
       this.reached('a client was answered');
       if (typeIn(answer.result) !== 'error') this.reached(replyGoal(typeIn(answer.result)));
       const mistake = WORKLOADS[this.settings.workloadName].mistakeIn?.(command.body, answer.result) ?? null;
-      if (mistake !== null) this.report('history', { clause: 'wrong-reply', message: `Client c${client}: ${mistake}.` });
+      if (mistake !== null)
+        this.report('history', { clause: 'wrong-reply', message: `Client c${client}: ${mistake}.` });
       if (this.isFinal(client)) this.finalReads.answered(operation, answer.result, this.moment.event);
       else this.finalReads.acknowledged(command.body, this.moment.event);
     },
@@ -125,7 +140,9 @@ class Inspector {
       this.healedAt = this.moment.event;
     },
     settled: () => this.moment.nowUs >= this.healedUs + this.settings.recoveryUs,
-    ended: (calm) => { if (calm) this.judge(); },
+    ended: (calm) => {
+      if (calm) this.judge();
+    },
   };
 
   /** The tester only sends requests after the heal. */
@@ -135,7 +152,8 @@ class Inspector {
 
   private judge(): void {
     const { workloadName } = this.settings;
-    const failure = this.requests.unsupported(workloadName) ?? this.silence() ?? this.failedWrite() ?? this.availability.finding();
+    const failure =
+      this.requests.unsupported(workloadName) ?? this.silence() ?? this.failedWrite() ?? this.availability.finding();
     if (failure !== null) this.report('answers', failure);
     const slow = this.finalWrites.failed();
     if (slow?.isAcknowledged === true) {
@@ -143,8 +161,11 @@ class Inspector {
       this.giveUp('answers', `nodes completed "${typeIn(slow.request)}" only after the client had given up. ${advice}`);
     }
     const recording = this.history.recording();
-    const finding = this.finalReads.missing() ?? judgeHistory(this.settings, recording)
-      ?? WORKLOADS[workloadName].mistakeInRun?.(recording.operations) ?? null;
+    const finding =
+      this.finalReads.missing() ??
+      judgeHistory(this.settings, recording) ??
+      WORKLOADS[workloadName].mistakeInRun?.(recording.operations) ??
+      null;
     if (finding === null) return;
     if ('unknown' in finding) this.giveUp('history', finding.unknown);
     else this.report('history', withAdds(this.services.withOutdated(finding), recording.operations, this.services));
@@ -158,12 +179,18 @@ class Inspector {
     const silent = this.finalReads.unanswered();
     if (silent === null) return null;
     const { node, event, timeUs } = silent;
-    const { finalRequests: [request = {}], eachNodeAnswers } = WORKLOADS[this.settings.workloadName];
+    const {
+      finalRequests: [request = {}],
+      eachNodeAnswers,
+    } = WORKLOADS[this.settings.workloadName];
     const asked = this.programs().filter(({ id }) => !eachNodeAnswers || id === node);
     const who = eachNodeAnswers ? `${nodeName(node)} did not answer in time` : 'No node could answer';
     const span = `from ${timeText(timeUs)} to ${timeText(this.moment.nowUs)}`;
     return {
-      clause: 'no-answer', node: eachNodeAnswers ? node : null, awaitedSince: this.healedAt, involves: [event],
+      clause: 'no-answer',
+      node: eachNodeAnswers ? node : null,
+      awaitedSince: this.healedAt,
+      involves: [event],
       message: `${who}. A client repeated ${JSON.stringify(request)} ${span}, and there was no fault in this time.`,
       evidence: asked.map((each) => this.stateOf(each, request)),
     };
@@ -175,7 +202,9 @@ class Inspector {
     const { request, event, timeUs } = failed;
     const span = `from ${timeText(timeUs)} to ${timeText(this.moment.nowUs)}`;
     return {
-      clause: 'no-write', awaitedSince: this.healedAt, involves: [event],
+      clause: 'no-write',
+      awaitedSince: this.healedAt,
+      involves: [event],
       message: `No node could complete "${typeIn(request)}". A client tried ${JSON.stringify(request)} ${span}, and there was no fault in this time.`,
       evidence: this.programs().map((each) => this.stateOf(each, request)),
     };
@@ -188,8 +217,10 @@ class Inspector {
   private stateOf(node: MaelstromNode, request: JsonObject): string {
     const type = typeIn(request);
     const line = this.requests.lastAnswerOf(node.id, type);
-    const last = line === undefined ? `It has never answered "${type}". End each answer with a line break, and flush the output.`
-      : `Its last answer: ${quoted(line)}`;
+    const last =
+      line === undefined
+        ? `It has never answered "${type}". End each answer with a line break, and flush the output.`
+        : `Its last answer: ${quoted(line)}`;
     return `${nodeName(node.id)}: ${node.describe().join(', ')}. ${last}`;
   }
 
@@ -206,8 +237,14 @@ class Inspector {
 
   private blame(node: NodeId, { clause, text, lines = [] }: Mistake): void {
     // Go indents the lines of a stack with tabs.
-    const evidence = lines.length === 0 ? {} : { evidence: ['It had printed:', ...lines.map((line) => line.replaceAll('\t', '  '))] };
-    this.report('protocol', { clause, node, message: `At ${timeText(this.moment.nowUs)}, ${nodeName(node)} ${text}.`, ...evidence });
+    const evidence =
+      lines.length === 0 ? {} : { evidence: ['It had printed:', ...lines.map((line) => line.replaceAll('\t', '  '))] };
+    this.report('protocol', {
+      clause,
+      node,
+      message: `At ${timeText(this.moment.nowUs)}, ${nodeName(node)} ${text}.`,
+      ...evidence,
+    });
   }
 
   private reached(goal: string): void {
@@ -218,8 +255,16 @@ class Inspector {
   private report(checker: CheckerId, { clause, message, node = null, ...more }: Finding): void {
     if (this.violations.some((violation) => violation.checker === checker)) return;
     this.violations.push({
-      checker, class: CHECKERS[checker].class, clause, signature: `${checker}/${clause}[${this.settings.workloadName}]`, message,
-      source: CHECKERS[checker].source, node, event: this.moment.event, timeUs: this.moment.nowUs, ...more,
+      checker,
+      class: CHECKERS[checker].class,
+      clause,
+      signature: `${checker}/${clause}[${this.settings.workloadName}]`,
+      message,
+      source: CHECKERS[checker].source,
+      node,
+      event: this.moment.event,
+      timeUs: this.moment.nowUs,
+      ...more,
     });
   }
 }

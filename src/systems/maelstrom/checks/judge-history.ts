@@ -15,7 +15,8 @@ const BOUNDS = { steps: DEFAULT_BOUNDS.steps / 100, bytes: DEFAULT_BOUNDS.bytes 
 type Judgement = Finding | { readonly unknown: string } | null;
 
 export function judgeHistory(
-  { workloadName: workload, consistency }: MaelstromSettings, recording: Recording,
+  { workloadName: workload, consistency }: MaelstromSettings,
+  recording: Recording,
 ): Judgement {
   const { model } = WORKLOADS[workload];
   if (model === null || !recording.hasOperations) return null;
@@ -24,14 +25,18 @@ export function judgeHistory(
   return judgements.find((judgement) => 'clause' in judgement) ?? judgements[0] ?? null;
 }
 
-function judgeAt(
-  recording: Recording, model: HistoryModelName, level: TransactionLevel | undefined,
-): Judgement {
+function judgeAt(recording: Recording, model: HistoryModelName, level: TransactionLevel | undefined): Judgement {
   const judged = judgeRecording(recording, {
-    model, level, initial: { type: 'value', value: null }, bounds: BOUNDS,
-    format: 'json', total: undefined, allowsNegativeBalances: false,
+    model,
+    level,
+    initial: { type: 'value', value: null },
+    bounds: BOUNDS,
+    format: 'json',
+    total: undefined,
+    allowsNegativeBalances: false,
   });
-  if (!judged.ok) return { clause: 'malformed-history', message: `The replies can't be judged: ${judged.problem.message}.` };
+  if (!judged.ok)
+    return { clause: 'malformed-history', message: `The replies can't be judged: ${judged.problem.message}.` };
   const { verdict } = judged;
   if (verdict.verdict === 'ok') return null;
   // Such a history is too short, or nobody has read what was written.
@@ -43,10 +48,14 @@ function findingOf({ anomalies, counterexample }: Verdict, level: string | null)
   const operations = counterexample?.operations ?? [];
   const [first] = anomalies;
   // Each final read of a counter is an anomaly of its own. The message describes one, and an explanation only needs its answer.
-  const events = first?.name === 'impossible value' ? first.operations.flatMap((i) => operations[i]?.answerLine ?? [])
-    : operations.filter(({ context }) => !context)
-      .flatMap(({ line, answerLine }) => [line, ...answerLine === null ? [] : [answerLine]]);
-  const what = first === undefined ? `No order of these operations is ${level ?? 'possible'}` : `${first.name}: ${first.text}`;
+  const events =
+    first?.name === 'impossible value'
+      ? first.operations.flatMap((i) => operations[i]?.answerLine ?? [])
+      : operations
+          .filter(({ context }) => !context)
+          .flatMap(({ line, answerLine }) => [line, ...(answerLine === null ? [] : [answerLine])]);
+  const what =
+    first === undefined ? `No order of these operations is ${level ?? 'possible'}` : `${first.name}: ${first.text}`;
   return {
     clause: first?.name.replaceAll(' ', '-') ?? `not-${level ?? 'possible'}`,
     message: `${what}${counterexample?.key === null || counterexample?.key === undefined ? '' : ` (key ${counterexample.key})`}.`,

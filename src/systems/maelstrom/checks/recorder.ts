@@ -30,9 +30,18 @@ export class HistoryRecorder {
     const { name, key, asked } = recorded;
     // Each request of the tester has a process of its own, because they are concurrent.
     const process = client === 0 ? -operation : client;
-    const number = this.operations.push({
-      process, name, key, asked, isFinal, call: { line: event, time: null }, result: null, told: undefined, answer: null,
-    }) - 1;
+    const number =
+      this.operations.push({
+        process,
+        name,
+        key,
+        asked,
+        isFinal,
+        call: { line: event, time: null },
+        result: null,
+        told: undefined,
+        answer: null,
+      }) - 1;
     this.events.push(number);
     this.open.set(`${client}/${operation}`, { command, number });
   }
@@ -48,7 +57,12 @@ export class HistoryRecorder {
   }
 
   recording(): Recording {
-    return { operations: this.operations, events: this.events, hasOperations: this.operations.length > 0, jumpsBackAt: null };
+    return {
+      operations: this.operations,
+      events: this.events,
+      hasOperations: this.operations.length > 0,
+      jumpsBackAt: null,
+    };
   }
 
   private answered(number: number, { body }: ClientCommand, answer: Answer<JsonObject>, event: number): void {

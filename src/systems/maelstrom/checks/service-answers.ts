@@ -56,8 +56,9 @@ export class ServiceAnswers {
     const { evidence = [], involves = [] } = finding;
     const outdated = involves.flatMap((event) => this.byEvent.get(event) ?? []).at(-1);
     if (outdated === undefined) return finding;
-    const note = `In event ${outdated.event}, seq-kv answered ${nodeName(outdated.node)} from an earlier state, as it may. `
-      + 'A node sees the latest state only after it has written a new value.';
+    const note =
+      `In event ${outdated.event}, seq-kv answered ${nodeName(outdated.node)} from an earlier state, as it may. ` +
+      'A node sees the latest state only after it has written a new value.';
     return { ...finding, evidence: [...evidence, note], involves: [...involves, outdated.event] };
   }
 }

@@ -15,7 +15,10 @@ export class ClientRequests {
   private readonly commands = new Map<RequestId, ClientCommand>();
   private readonly answeredRequests = new Set<RequestId>();
   /** By type of request: its first answer, if all of them said that it is not understood. Otherwise null. */
-  private readonly rejections = new Map<string, { readonly node: NodeId; readonly line: string; readonly event: number } | null>();
+  private readonly rejections = new Map<
+    string,
+    { readonly node: NodeId; readonly line: string; readonly event: number } | null
+  >();
   /** By node and type of request. */
   private readonly lastAnswers = new Map<string, string>();
 
@@ -29,13 +32,17 @@ export class ClientRequests {
     if (command === undefined || clientName(command.client) !== dest) return unaskedReply(line);
     const type = typeIn(command.body);
     this.lastAnswers.set(`${node}/${type}`, line);
-    if (typeIn(body) === 'error' && NOT_UNDERSTOOD.includes(body['code'])) getOrAdd(this.rejections, type, () => ({ node, line, event }));
+    if (typeIn(body) === 'error' && NOT_UNDERSTOOD.includes(body['code']))
+      getOrAdd(this.rejections, type, () => ({ node, line, event }));
     else this.rejections.set(type, null);
     // As in Maelstrom, a client ignores all answers but the first.
     const isFirst = !this.answeredRequests.has(request);
     this.answeredRequests.add(request);
     if (!isFirst || typeIn(body) === 'error' || typeIn(body) === `${type}_ok`) return null;
-    return { clause: 'malformed-reply', text: `must answer "${type}" with "${type}_ok" or "error", but printed ${quoted(line)}` };
+    return {
+      clause: 'malformed-reply',
+      text: `must answer "${type}" with "${type}_ok" or "error", but printed ${quoted(line)}`,
+    };
   }
 
   /** The last line with which a node has answered a request of this type. */
@@ -49,7 +56,10 @@ export class ClientRequests {
       if (rejection === null) continue;
       const { node, line, event } = rejection;
       return {
-        clause: 'unsupported', node, involves: [event], evidence: [`${nodeName(node)} answered ${quoted(line)}`],
+        clause: 'unsupported',
+        node,
+        involves: [event],
+        evidence: [`${nodeName(node)} answered ${quoted(line)}`],
         message: `No node supports "${type}", which the workload ${workload} needs. Handle this request, or choose another workload with -w.`,
       };
     }

@@ -10,7 +10,9 @@ const MARKED = /"\\u0000#(-?\d+)"/g;
 
 /** Throws a `SyntaxError` if the text is no JSON. */
 export function parseExactJson(text: string): Json {
-  const exact = /\d{16}/.test(text) ? text.replace(TOKENS, (token) => (isUnsafe(token) ? `"\\u0000#${token}"` : token)) : text;
+  const exact = /\d{16}/.test(text)
+    ? text.replace(TOKENS, (token) => (isUnsafe(token) ? `"\\u0000#${token}"` : token))
+    : text;
   const value: unknown = JSON.parse(exact);
   return isJson(value) ? value : null;
 }

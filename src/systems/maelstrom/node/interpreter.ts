@@ -30,7 +30,10 @@ export class Interpreter {
     if ('clause' in message) return { type: 'mistake', mistake: message };
     const { src, dest } = message;
     if (!this.exists(src)) {
-      return mistake('wrong-source', `printed a message from ${quoted(src)}, but its own name is ${nodeName(this.id)}: ${quoted(line)}`);
+      return mistake(
+        'wrong-source',
+        `printed a message from ${quoted(src)}, but its own name is ${nodeName(this.id)}: ${quoted(line)}`,
+      );
     }
     return isClient(dest) ? this.answer(message, line) : this.message(message, line);
   }
@@ -39,7 +42,10 @@ export class Interpreter {
     const to = isService(dest) ? this.settings.services : nodeNamed(dest);
     if (to === null || !this.exists(dest)) {
       const names = this.nodes.map(nodeName).join(', ');
-      return mistake('unknown-destination', `printed a message to ${quoted(dest)}, which does not exist; the nodes are ${names}: ${quoted(text)}`);
+      return mistake(
+        'unknown-destination',
+        `printed a message to ${quoted(dest)}, which does not exist; the nodes are ${names}: ${quoted(text)}`,
+      );
     }
     return { type: 'message', to, message: { type: nameOfType(body), src, dest, text } };
   }
@@ -47,7 +53,8 @@ export class Interpreter {
   private answer({ dest, body }: ProtocolMessage, line: string): Printed {
     const to = body['in_reply_to'];
     if (typeof to !== 'number') {
-      const problem = to === undefined ? 'without in_reply_to, which is' : 'with an in_reply_to that is no number; it must be';
+      const problem =
+        to === undefined ? 'without in_reply_to, which is' : 'with an in_reply_to that is no number; it must be';
       return mistake('malformed-reply', `answered ${dest} ${problem} the msg_id of the request: ${quoted(line)}`);
     }
     if (dest === TESTER && to < FIRST_REQUEST_ID) return { type: 'ready', id: to, body };
@@ -57,11 +64,18 @@ export class Interpreter {
     if (!Number.isSafeInteger(request) || request <= 0) return { type: 'mistake', mistake: unaskedReply(line) };
     // A client only tries the next node after a failure. For the last requests, it does not matter whether an attempt took effect.
     const triesNext = dest === TESTER && answer.type === 'unknown';
-    return { type: 'answer', source: { request, dest, body, line }, answer: triesNext ? { type: 'fail', reason: 'an indefinite error' } : answer };
+    return {
+      type: 'answer',
+      source: { request, dest, body, line },
+      answer: triesNext ? { type: 'fail', reason: 'an indefinite error' } : answer,
+    };
   }
 
   private exists(name: string): boolean {
-    return isClient(name) || (isService(name) ? this.settings.services !== null : this.nodes.some((node) => nodeName(node) === name));
+    return (
+      isClient(name) ||
+      (isService(name) ? this.settings.services !== null : this.nodes.some((node) => nodeName(node) === name))
+    );
   }
 }
 
@@ -71,5 +85,9 @@ function mistake(clause: Mistake['clause'], text: string): Printed {
 
 /** A name that can be a part of the names of decisions. */
 function nameOfType(body: JsonObject): string {
-  return typeIn(body).replace(/[^\w-]/g, '_').slice(0, 40) || 'message';
+  return (
+    typeIn(body)
+      .replace(/[^\w-]/g, '_')
+      .slice(0, 40) || 'message'
+  );
 }

@@ -14,7 +14,9 @@ export class LineReader {
       this.rest.push(bytes.slice());
       return [];
     }
-    const text = decoder.decode(this.rest.length === 0 ? bytes.subarray(0, end) : joined([...this.rest, bytes.subarray(0, end)]));
+    const text = decoder.decode(
+      this.rest.length === 0 ? bytes.subarray(0, end) : joined([...this.rest, bytes.subarray(0, end)]),
+    );
     this.rest = end + 1 < bytes.length ? [bytes.slice(end + 1)] : [];
     return text.includes('\n') ? text.split('\n') : [text];
   }

@@ -27,7 +27,11 @@ export class Memory {
     if (type !== null) this.received.add(type);
     const needs = [RESTART, ...this.received.seldom().map(aspectOf)];
     return {
-      text: null, isNotable: type !== null, sets: [type === null ? 'work' : aspectOf(type)], needs, heard: needs,
+      text: null,
+      isNotable: type !== null,
+      sets: [type === null ? 'work' : aspectOf(type)],
+      needs,
+      heard: needs,
     };
   }
 }

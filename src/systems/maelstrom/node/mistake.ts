@@ -2,7 +2,15 @@
 
 export interface Mistake {
   /** Becomes part of the signature. */
-  readonly clause: 'not-json' | 'malformed-message' | 'unknown-destination' | 'wrong-source' | 'malformed-reply' | 'unasked-reply' | 'exited' | 'failed';
+  readonly clause:
+    | 'not-json'
+    | 'malformed-message'
+    | 'unknown-destination'
+    | 'wrong-source'
+    | 'malformed-reply'
+    | 'unasked-reply'
+    | 'exited'
+    | 'failed';
   /** Half a sentence after the name of the node. */
   readonly text: string;
   /** The last lines that the program has printed. Absent: they don't matter. */

@@ -17,7 +17,14 @@ import { clientName, nodeName } from '../names.ts';
 import { NodeEffects } from './node-effects.ts';
 import { NodeTimers } from './node-timers.ts';
 import { lineOf } from './protocol-message.ts';
-import type { Maelstrom, MaelstromEffect, MaelstromEvent, MaelstromNode, NodeMessage, PrintedAnswer } from '../vocabulary.ts';
+import type {
+  Maelstrom,
+  MaelstromEffect,
+  MaelstromEvent,
+  MaelstromNode,
+  NodeMessage,
+  PrintedAnswer,
+} from '../vocabulary.ts';
 
 const encoder = new TextEncoder();
 
@@ -49,7 +56,10 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
     this.id = id;
     this.first = new FirstMessages(settings, id, nodes);
     this.interpreter = new Interpreter(id, nodes, settings);
-    this.machine = new VirtualMachine({ args: [], durable: recovered.filter(isIntact), seed: context.drawSeed?.() ?? 0 }, this);
+    this.machine = new VirtualMachine(
+      { args: [], durable: recovered.filter(isIntact), seed: context.drawSeed?.() ?? 0 },
+      this,
+    );
     this.machine.setTime(nowUs, wallUs);
     this.process = program.start(this.machine);
     this.next.push(...this.first.start());
@@ -123,7 +133,9 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
 
   private handle(event: MaelstromEvent): void {
     switch (event.type) {
-      case 'message': this.next.push(...this.first.admitMessage(event.message)); break;
+      case 'message':
+        this.next.push(...this.first.admitMessage(event.message));
+        break;
       case 'request': {
         const { client, body } = event.command;
         const request = { ...body, msg_id: event.request + FIRST_REQUEST_ID };
@@ -133,7 +145,10 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
       }
       case 'timer':
         this.timers.fired(event.timer);
-        if (event.timer === 'wake') this.run(() => { this.process.wake(); });
+        if (event.timer === 'wake')
+          this.run(() => {
+            this.process.wake();
+          });
         else this.writeBack();
         break;
       case 'resumed': {
@@ -163,7 +178,9 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
     while (!this.effects.isBlocked && this.next.length > 0) {
       const lines = this.next;
       this.next = [];
-      this.run(() => { this.process.read(encoder.encode(`${lines.join('\n')}\n`)); });
+      this.run(() => {
+        this.process.read(encoder.encode(`${lines.join('\n')}\n`));
+      });
     }
   }
 
@@ -203,7 +220,9 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
     if (line.trim() === '') return;
     const printed = this.interpreter.interpret(line);
     switch (printed.type) {
-      case 'mistake': this.accuse(printed.mistake); break;
+      case 'mistake':
+        this.accuse(printed.mistake);
+        break;
       case 'answer':
         this.answers.push(printed.source);
         this.effects.add({ type: 'reply', request: printed.source.request, answer: printed.answer });
@@ -214,7 +233,11 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
           break;
         }
         this.sent.add(printed.message.type);
-        this.effects.add({ type: 'send', to: printed.to, message: this.first.awaited === null ? printed.message : { ...printed.message, isSenderStarting: true } });
+        this.effects.add({
+          type: 'send',
+          to: printed.to,
+          message: this.first.awaited === null ? printed.message : { ...printed.message, isSenderStarting: true },
+        });
         break;
       case 'ready': {
         const next = this.first.answered(printed.id, printed.body, line);

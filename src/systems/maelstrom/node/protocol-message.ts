@@ -17,9 +17,15 @@ export function readMessage(line: string): ProtocolMessage | Mistake {
   try {
     parsed = parseExactJson(line);
   } catch {
-    return { clause: 'not-json', text: `printed a line that is not JSON: ${quoted(line)}. Only messages go to standard output; print notes to standard error` };
+    return {
+      clause: 'not-json',
+      text: `printed a line that is not JSON: ${quoted(line)}. Only messages go to standard output; print notes to standard error`,
+    };
   }
-  const wrong = (what: string): Mistake => ({ clause: 'malformed-message', text: `printed a message ${what}: ${quoted(line)}; ${FORM}` });
+  const wrong = (what: string): Mistake => ({
+    clause: 'malformed-message',
+    text: `printed a message ${what}: ${quoted(line)}; ${FORM}`,
+  });
   if (!isObject(parsed)) return wrong('that is no JSON object');
   const { src, dest, body } = parsed;
   if (typeof src !== 'string') return wrong('without its source (src), which is the name of the node');

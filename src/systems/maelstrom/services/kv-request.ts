@@ -6,7 +6,9 @@ import type { JsonObject } from '../vocabulary.ts';
 import { errorBody, unknownRequest } from './service.ts';
 
 const NEEDED: ReadonlyMap<string, readonly string[]> = new Map([
-  ['read', ['key']], ['write', ['key', 'value']], ['cas', ['key', 'to']],
+  ['read', ['key']],
+  ['write', ['key', 'value']],
+  ['cas', ['key', 'to']],
 ]);
 
 /** Returns the error for a request that no key-value service can execute, or null. */
@@ -39,7 +41,9 @@ export function execute(body: JsonObject, current: Json | undefined): KvResult {
   }
   if (type === 'read') return { answer: { type: 'read_ok', value: current ?? null } };
   if (current !== undefined && !isEqual(current, from)) {
-    return { answer: errorBody('precondition-failed', `expected ${JSON.stringify(from)}, but had ${JSON.stringify(current)}`) };
+    return {
+      answer: errorBody('precondition-failed', `expected ${JSON.stringify(from)}, but had ${JSON.stringify(current)}`),
+    };
   }
   return { answer: { type: 'cas_ok' }, written: changed(current, to) };
 }

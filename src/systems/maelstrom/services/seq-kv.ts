@@ -30,7 +30,7 @@ export class SeqKv implements Service {
     if (mistake !== null) return mistake;
     const changes = getOrAdd(this.changes, keyOf(body), () => []);
     const oldest = Math.max(this.seen.get(client) ?? 0, this.latest - versionsMax + 1);
-    const version = oldest + random() % (this.latest - oldest + 1);
+    const version = oldest + (random() % (this.latest - oldest + 1));
     const earlier = changes.findLast((change) => change.version <= version);
     const { answer: earlierAnswer, written: earlierWritten } = execute(body, earlier?.value);
     this.isOutdated = earlierWritten === undefined && earlier !== changes.at(-1);

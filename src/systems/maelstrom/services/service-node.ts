@@ -6,7 +6,14 @@ import { lineOf, readMessage, typeIn } from '../node/protocol-message.ts';
 import { keyOf } from './kv-request.ts';
 import type { Service } from './service.ts';
 import { serviceNamed } from './services.ts';
-import type { JsonObject, Maelstrom, MaelstromEffect, MaelstromEvent, MaelstromNode, ServiceAnswer } from '../vocabulary.ts';
+import type {
+  JsonObject,
+  Maelstrom,
+  MaelstromEffect,
+  MaelstromEvent,
+  MaelstromNode,
+  ServiceAnswer,
+} from '../vocabulary.ts';
 
 export class ServiceNode implements MaelstromNode {
   readonly id: NodeId;

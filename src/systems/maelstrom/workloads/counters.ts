@@ -26,8 +26,9 @@ function counterOf(least: number, most: number): Omit<MaelstromWorkload, 'descri
     eachNodeAnswers: true,
     finalWrites: [{ type: 'add', delta: 0 }],
     model: 'pn-counter',
-    recorded: ({ type, delta = 0 }, reply) => (type === 'read'
-      ? { name: 'read', asked: null, ...(reply === null ? {} : { told: dataOfJson(reply['value'] ?? null) }) }
-      : { name: 'add', asked: dataOfJson(delta) }),
+    recorded: ({ type, delta = 0 }, reply) =>
+      type === 'read'
+        ? { name: 'read', asked: null, ...(reply === null ? {} : { told: dataOfJson(reply['value'] ?? null) }) }
+        : { name: 'add', asked: dataOfJson(delta) },
   };
 }

@@ -16,10 +16,15 @@ const ENOUGH_REQUESTS = 10;
 export const kafka: MaelstromWorkload = {
   description: 'Logs that clients append to, and read from their own offsets.',
   replies: {
-    send_ok: { offset: 'number' }, poll_ok: { msgs: 'logs' }, commit_offsets_ok: {}, list_committed_offsets_ok: { offsets: 'object' },
+    send_ok: { offset: 'number' },
+    poll_ok: { msgs: 'logs' },
+    commit_offsets_ok: {},
+    list_committed_offsets_ok: { offsets: 'object' },
   },
   client: (client, { readPpm, keys }) => clientOf(client, readPpm, Math.min(keys, KEYS)),
-  finalRequests: [{ type: 'poll', offsets: Object.fromEntries(Array.from({ length: KEYS }, (_, key) => [String(key), 0])) }],
+  finalRequests: [
+    { type: 'poll', offsets: Object.fromEntries(Array.from({ length: KEYS }, (_, key) => [String(key), 0])) },
+  ],
   eachNodeAnswers: false,
   // Nobody polls this key.
   finalWrites: [{ type: 'send', key: String(KEYS), msg: 1 }],
@@ -27,10 +32,22 @@ export const kafka: MaelstromWorkload = {
   recorded(request, reply) {
     const { key = null, msg = null } = request;
     switch (typeIn(request)) {
-      case 'send': return { name: 'send', asked: step('send', key, msg), ...(reply === null ? {} : { told: step('send', key, [reply['offset'] ?? null, msg]) }) };
-      case 'poll': return { name: 'poll', asked: step('poll'), ...(reply === null ? {} : { told: step('poll', withoutNull(reply['msgs'] ?? {})) }) };
-      case 'list_committed_offsets': return { name: 'assign', asked: dataOfJson(request['keys'] ?? []) };
-      default: return null;
+      case 'send':
+        return {
+          name: 'send',
+          asked: step('send', key, msg),
+          ...(reply === null ? {} : { told: step('send', key, [reply['offset'] ?? null, msg]) }),
+        };
+      case 'poll':
+        return {
+          name: 'poll',
+          asked: step('poll'),
+          ...(reply === null ? {} : { told: step('poll', withoutNull(reply['msgs'] ?? {})) }),
+        };
+      case 'list_committed_offsets':
+        return { name: 'assign', asked: dataOfJson(request['keys'] ?? []) };
+      default:
+        return null;
     }
   },
   mistakeInRun(operations) {
@@ -38,7 +55,10 @@ export const kafka: MaelstromWorkload = {
     const sends = answered.filter(({ name }) => name === 'send');
     const polls = answered.filter(({ name }) => name === 'poll');
     if (Math.min(sends.length, polls.length) < ENOUGH_REQUESTS || polls.some(hasMessages)) return null;
-    return { clause: 'nothing-polled', message: `${sends.length} messages were acknowledged, but none of ${polls.length} polls returned one.` };
+    return {
+      clause: 'nothing-polled',
+      message: `${sends.length} messages were acknowledged, but none of ${polls.length} polls returned one.`,
+    };
   },
 };
 
@@ -60,12 +80,15 @@ function clientOf(client: number, readPpm: number, keys: number): RequestScript 
   const names = Array.from({ length: keys }, (_, key) => String(key));
   /** The next offset that this client reads of each key. */
   const next = new Map<string, number>(names.map((key) => [key, 0]));
-  const processed = (): JsonObject => Object.fromEntries([...next].filter(([, offset]) => offset > 0).map(([key, offset]) => [key, offset - 1]));
+  const processed = (): JsonObject =>
+    Object.fromEntries([...next].filter(([, offset]) => offset > 0).map(([key, offset]) => [key, offset - 1]));
   return {
     draw(ordinal, draw) {
       const [isRead, other, key] = [draw.chance(readPpm), draw.below(10), draw.below(keys)];
       if (!isRead) return { type: 'send', key: String(key), msg: uniqueValue(client, ordinal) };
-      return other === 0 ? { type: 'list_committed_offsets', keys: names } : { type: other < 3 ? 'commit_offsets' : 'poll', offsets: {} };
+      return other === 0
+        ? { type: 'list_committed_offsets', keys: names }
+        : { type: other < 3 ? 'commit_offsets' : 'poll', offsets: {} };
     },
     complete(request) {
       if (request['type'] === 'poll') return { ...request, offsets: Object.fromEntries(next) };

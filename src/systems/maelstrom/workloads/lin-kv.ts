@@ -18,13 +18,18 @@ export const linKv: MaelstromWorkload = {
   client: (client, { readPpm, keys }) => clientOf(client, readPpm, keys),
   finalRequests: [0, 1, 2].map((key) => ({ type: 'read', key })),
   eachNodeAnswers: false,
-  finalWrites: [{ type: 'write', key: UNUSED_KEY, value: 1 }, { type: 'cas', key: UNUSED_KEY, from: 1, to: 1 }],
+  finalWrites: [
+    { type: 'write', key: UNUSED_KEY, value: 1 },
+    { type: 'cas', key: UNUSED_KEY, from: 1, to: 1 },
+  ],
   model: 'kv',
   recorded(request, reply) {
     const { type, key = null, value = null, from = null, to = null } = request;
     const asked = type === 'cas' ? [from, to] : type === 'write' ? value : null;
     return {
-      name: typeIn(request), key: dataOfJson(key), asked: dataOfJson(asked),
+      name: typeIn(request),
+      key: dataOfJson(key),
+      asked: dataOfJson(asked),
       ...(reply === null ? {} : { told: type === 'read' ? dataOfJson(valueIn(reply)) : dataOfJson(asked) }),
     };
   },
@@ -46,7 +51,10 @@ function clientOf(client: number, readPpm: number, keys: number): RequestScript 
       if (isRead) return { type: 'read', key };
       return isCas ? { type: 'cas', key, from: 0, to: value } : { type: 'write', key, value };
     },
-    complete: (request) => (request['type'] === 'cas' ? { ...request, from: seen.get(request['key'] ?? null) ?? request['from'] ?? 0 } : request),
+    complete: (request) =>
+      request['type'] === 'cas'
+        ? { ...request, from: seen.get(request['key'] ?? null) ?? request['from'] ?? 0 }
+        : request,
     answered({ type, key = null, value = null, to = null }, reply) {
       if (type !== 'read' && reply['type'] === 'error') return;
       const known = type === 'read' ? valueIn(reply) : type === 'cas' ? to : value;

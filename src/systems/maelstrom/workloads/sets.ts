@@ -13,20 +13,30 @@ export const gSet: MaelstromWorkload = {
 };
 
 /** `element` and `elements` are the members of requests and replies. */
-function setOf({ add, element, elements }: Readonly<Record<'add' | 'element' | 'elements', string>>): Omit<MaelstromWorkload, 'description'> {
+function setOf({
+  add,
+  element,
+  elements,
+}: Readonly<Record<'add' | 'element' | 'elements', string>>): Omit<MaelstromWorkload, 'description'> {
   return {
     replies: { [`${add}_ok`]: {}, read_ok: { [elements]: 'list' } },
     client: (client, { readPpm }) => ({
       // Each element is unique.
-      draw: (ordinal, draw) => (draw.chance(readPpm) ? { type: 'read' } : { type: add, [element]: 1000 * ordinal + client }),
+      draw: (ordinal, draw) =>
+        draw.chance(readPpm) ? { type: 'read' } : { type: add, [element]: 1000 * ordinal + client },
     }),
     finalRequests: [{ type: 'read' }],
     eachNodeAnswers: true,
     finalWrites: [{ type: add, [element]: 1 }],
     model: 'set-full',
-    recorded: (request, reply) => (request['type'] === 'read'
-      ? { name: 'read', asked: null, ...(reply === null ? {} : { told: distinct(dataOfJson(reply[elements] ?? null)) }) }
-      : { name: 'add', asked: dataOfJson(request[element] ?? null) }),
+    recorded: (request, reply) =>
+      request['type'] === 'read'
+        ? {
+            name: 'read',
+            asked: null,
+            ...(reply === null ? {} : { told: distinct(dataOfJson(reply[elements] ?? null)) }),
+          }
+        : { name: 'add', asked: dataOfJson(request[element] ?? null) },
   };
 }
 

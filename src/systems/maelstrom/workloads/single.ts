@@ -13,8 +13,10 @@ export const echo: MaelstromWorkload = {
   eachNodeAnswers: true,
   model: null,
   recorded: () => null,
-  mistakeIn: ({ echo: sent = null }, { echo: received = null }) => (exactJsonText(sent) === exactJsonText(received) ? null
-    : `the echo of ${exactJsonText(sent)} is ${exactJsonText(received)}`),
+  mistakeIn: ({ echo: sent = null }, { echo: received = null }) =>
+    exactJsonText(sent) === exactJsonText(received)
+      ? null
+      : `the echo of ${exactJsonText(sent)} is ${exactJsonText(received)}`,
 };
 
 export const uniqueIds: MaelstromWorkload = {
@@ -24,5 +26,9 @@ export const uniqueIds: MaelstromWorkload = {
   finalRequests: [{ type: 'generate' }],
   eachNodeAnswers: true,
   model: 'unique-ids',
-  recorded: (_request, reply) => ({ name: 'generate', asked: null, ...(reply === null ? {} : { told: dataOfJson(reply['id'] ?? null) }) }),
+  recorded: (_request, reply) => ({
+    name: 'generate',
+    asked: null,
+    ...(reply === null ? {} : { told: dataOfJson(reply['id'] ?? null) }),
+  }),
 };

@@ -40,10 +40,16 @@ function transactions(write: 'append' | 'w', unwritten: Data = null): Omit<Maels
     eachNodeAnswers: false,
     finalWrites: [{ type: 'txn', txn: [[write, UNUSED_KEY, 1]] }],
     onlyReads: ({ txn }) => Array.isArray(txn) && txn.every((step) => Array.isArray(step) && step[0] === 'r'),
-    recorded: ({ txn = null }, reply) => ({ name: 'txn', asked: dataOfJson(txn), ...(reply === null ? {} : { told: withNull(dataOfJson(reply['txn'] ?? null), unwritten) }) }),
+    recorded: ({ txn = null }, reply) => ({
+      name: 'txn',
+      asked: dataOfJson(txn),
+      ...(reply === null ? {} : { told: withNull(dataOfJson(reply['txn'] ?? null), unwritten) }),
+    }),
     mistakeIn({ txn = null }, { txn: completed = null }) {
       const [asked, told] = [stepsOf(dataOfJson(txn)), stepsOf(dataOfJson(completed))];
-      return asked === told ? null : `the reply must contain the steps of the request: ${JSON.stringify(txn)}, but has ${JSON.stringify(completed)}`;
+      return asked === told
+        ? null
+        : `the reply must contain the steps of the request: ${JSON.stringify(txn)}, but has ${JSON.stringify(completed)}`;
     },
   };
 }
@@ -51,11 +57,15 @@ function transactions(write: 'append' | 'w', unwritten: Data = null): Omit<Maels
 /** Replaces what the program returned for keys that nobody wrote. */
 function withNull(transaction: Data, unwritten: Data): Data {
   if (unwritten === null || !isList(transaction)) return transaction;
-  return transaction.map((step) => (isList(step) && step[0] === 'r' && step[2] === unwritten ? [...step.slice(0, 2), null] : step));
+  return transaction.map((step) =>
+    isList(step) && step[0] === 'r' && step[2] === unwritten ? [...step.slice(0, 2), null] : step,
+  );
 }
 
 /** The steps without the values of reads. */
 function stepsOf(transaction: Data): string {
   if (!Array.isArray(transaction)) return '';
-  return JSON.stringify(transaction.map((step: unknown) => (Array.isArray(step) && step[0] === 'r' ? step.slice(0, 2) : step)));
+  return JSON.stringify(
+    transaction.map((step: unknown) => (Array.isArray(step) && step[0] === 'r' ? step.slice(0, 2) : step)),
+  );
 }

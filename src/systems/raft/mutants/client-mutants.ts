@@ -40,7 +40,8 @@ export const clientMutants = sharing({ area: 'reads-clients-transfer' }, [
   {
     id: 'read-claims-its-index',
     difficulty: 'medium',
-    explanation: 'A node answers a read before it has applied all entries up to the read index, but claims that it has.',
+    explanation:
+      'A node answers a read before it has applied all entries up to the read index, but claims that it has.',
     source: 'dissertation §6.4, step 4',
     profile: 'reads',
     needs: { features: ['reads'] },
@@ -64,7 +65,8 @@ export const clientMutants = sharing({ area: 'reads-clients-transfer' }, [
   {
     id: 'lease-drift',
     difficulty: 'medium',
-    explanation: 'A leader starts its lease when replies arrive instead of when it sent the requests, and makes no allowance for clock drift.',
+    explanation:
+      'A leader starts its lease when replies arrive instead of when it sent the requests, and makes no allowance for clock drift.',
     source: 'dissertation §6.4.1',
     profile: 'reads',
     needs: { features: ['leases'], faults: ['drift'] },
@@ -82,7 +84,8 @@ export const clientMutants = sharing({ area: 'reads-clients-transfer' }, [
   {
     id: 'lease-stops-for-disk',
     difficulty: 'hard',
-    explanation: 'A leader measures its lease in ticks, and misses the ticks during which a write blocks it. It notices one long pause, but not several short ones.',
+    explanation:
+      'A leader measures its lease in ticks, and misses the ticks during which a write blocks it. It notices one long pause, but not several short ones.',
     source: 'dissertation §6.4.1',
     profile: 'blocking-disks',
     needs: { features: ['leases'], faults: ['blocking-disk'] },
@@ -91,7 +94,8 @@ export const clientMutants = sharing({ area: 'reads-clients-transfer' }, [
   {
     id: 'lease-no-stickiness',
     difficulty: 'medium',
-    explanation: 'Leaders rely on leases, but voters elect another leader although they still hear from the current one.',
+    explanation:
+      'Leaders rely on leases, but voters elect another leader although they still hear from the current one.',
     source: 'dissertation §4.2.3, §6.4.1',
     profile: 'reads',
     needs: { features: ['leases'] },
@@ -113,7 +117,8 @@ export const clientMutants = sharing({ area: 'reads-clients-transfer' }, [
   {
     id: 'dedupe-at-proposal',
     difficulty: 'medium',
-    explanation: 'A leader looks for repeated operations only before it appends them. The first attempt may still be in the log unapplied, so both take effect.',
+    explanation:
+      'A leader looks for repeated operations only before it appends them. The first attempt may still be in the log unapplied, so both take effect.',
     source: 'dissertation §6.3',
     profile: 'sessions',
     needs: { features: ['sessions'] },
@@ -127,7 +132,8 @@ export const clientMutants = sharing({ area: 'reads-clients-transfer' }, [
     profile: 'sessions',
     needs: { features: ['sessions'] },
     rules: {
-      standingInSession: (session, command) => (session === undefined ? 'new' : rules.standingInSession(session, command)),
+      standingInSession: (session, command) =>
+        session === undefined ? 'new' : rules.standingInSession(session, command),
     },
   },
   {
@@ -142,7 +148,8 @@ export const clientMutants = sharing({ area: 'reads-clients-transfer' }, [
   {
     id: 'transfer-no-catchup',
     difficulty: 'medium',
-    explanation: 'A leader transfers its leadership immediately to a node that lacks committed entries and cannot win the election. It also keeps accepting writes.',
+    explanation:
+      'A leader transfers its leadership immediately to a node that lacks committed entries and cannot win the election. It also keeps accepting writes.',
     source: 'dissertation §3.10, steps 1 and 2',
     profile: 'transfers',
     needs: { features: ['transfer'] },
@@ -151,20 +158,27 @@ export const clientMutants = sharing({ area: 'reads-clients-transfer' }, [
   {
     id: 'fail-for-unknown',
     difficulty: 'medium',
-    explanation: 'A deposed leader reports that waiting requests have failed, although the next leader may still commit them.',
+    explanation:
+      'A deposed leader reports that waiting requests have failed, although the next leader may still commit them.',
     source: 'dissertation §6.2; Jepsen: fail is certain, info is not',
-    around: rewrite((effect) => (effect.type === 'reply' && effect.answer.type === 'unknown'
-      ? [{ ...effect, answer: { type: 'fail', reason: 'no-longer-leader' } }] : [effect])),
+    around: rewrite((effect) =>
+      effect.type === 'reply' && effect.answer.type === 'unknown'
+        ? [{ ...effect, answer: { type: 'fail', reason: 'no-longer-leader' } }]
+        : [effect],
+    ),
   },
   {
     id: 'transfer-no-abort',
     difficulty: 'easy',
-    explanation: 'If the target of a leadership transfer does not take over, the leader waits forever and accepts no writes.',
+    explanation:
+      'If the target of a leadership transfer does not take over, the leader waits forever and accepts no writes.',
     source: 'dissertation §3.10',
     profile: 'transfers',
     needs: { features: ['transfer'] },
     around: rewrite((effect) => [
-      effect.type === 'setTimer' && effect.timer === 'transfer' ? { ...effect, minUs: LONGEST_US, maxUs: LONGEST_US } : effect,
+      effect.type === 'setTimer' && effect.timer === 'transfer'
+        ? { ...effect, minUs: LONGEST_US, maxUs: LONGEST_US }
+        : effect,
     ]),
   },
 ]);
@@ -182,7 +196,8 @@ function missTicksDuringWrites(): Around {
       tookEffect();
     }
     const effects = step({ ...event, nowUs: event.nowUs - clock.missedUs });
-    clock.isWriting = state.role === 'leader' && effects.some((effect) => effect.type === 'persist' && effect.delta.length > 0);
+    clock.isWriting =
+      state.role === 'leader' && effects.some((effect) => effect.type === 'persist' && effect.delta.length > 0);
     return effects;
   };
 }

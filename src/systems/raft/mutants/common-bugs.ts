@@ -8,9 +8,7 @@ import type { RaftState } from '../node/state.ts';
 import type { Around, RaftEffect, RaftEvent } from './raft-variant.ts';
 
 /** Replaces each effect of a step by others; `state` is the state after the step. */
-export function rewrite(
-  change: (effect: RaftEffect, state: Readonly<RaftState>) => readonly RaftEffect[],
-): Around {
+export function rewrite(change: (effect: RaftEffect, state: Readonly<RaftState>) => readonly RaftEffect[]): Around {
   return (state, event, step, tookEffect) => {
     const usual = step(event);
     const effects = usual.flatMap((effect) => change(effect, state));
@@ -30,8 +28,7 @@ export function misread(change: (event: RaftEvent, state: Readonly<RaftState>) =
 
 /** Replaces the records that a node writes. */
 export function rewriteRecords(change: (record: JournalRecord) => readonly JournalRecord[]): Around {
-  return rewrite((effect) =>
-    [effect.type === 'persist' ? { ...effect, delta: effect.delta.flatMap(change) } : effect]);
+  return rewrite((effect) => [effect.type === 'persist' ? { ...effect, delta: effect.delta.flatMap(change) } : effect]);
 }
 
 /** Sends some messages immediately that should wait until a write is durable. */

@@ -18,7 +18,8 @@ export const electionMutants = sharing({ area: 'election' }, [
   {
     id: 'vote-reply-before-sync',
     difficulty: 'medium',
-    explanation: 'A node grants its vote before the vote is durable. It then crashes and votes for another candidate in the same term.',
+    explanation:
+      'A node grants its vote before the vote is durable. It then crashes and votes for another candidate in the same term.',
     source: 'Raft Fig. 2, "updated on stable storage before responding to RPCs"',
     profile: 'crashes',
     needs: { faults: ['crash'] },
@@ -27,7 +28,8 @@ export const electionMutants = sharing({ area: 'election' }, [
   {
     id: 'self-vote-unrecorded',
     difficulty: 'easy',
-    explanation: 'A candidate counts its own vote without recording it, so it can also vote for another candidate in the same term.',
+    explanation:
+      'A candidate counts its own vote without recording it, so it can also vote for another candidate in the same term.',
     source: 'Raft §5.2, "votes for itself"',
     profile: 'elections',
     around: (state, event, step, tookEffect) => {
@@ -56,14 +58,15 @@ export const electionMutants = sharing({ area: 'election' }, [
   {
     id: 'quorum-even-off-by-one',
     difficulty: 'easy',
-    explanation: 'In a cluster with an even number of nodes, half of the nodes count as a majority. Each half can then elect its own leader.',
+    explanation:
+      'In a cluster with an even number of nodes, half of the nodes count as a majority. Each half can then elect its own leader.',
     source: 'Raft §5.2, "a majority of the servers"',
     rules: { quorum: (voters) => Math.ceil(voters / 2) },
   },
   {
     id: 'no-uptodate',
     difficulty: 'easy',
-    explanation: 'A voter does not compare the candidate\'s log with its own, so a leader may lack committed entries.',
+    explanation: "A voter does not compare the candidate's log with its own, so a leader may lack committed entries.",
     source: 'Raft §5.4.1',
     rules: { isLogUpToDate: () => true },
   },
@@ -77,17 +80,15 @@ export const electionMutants = sharing({ area: 'election' }, [
   {
     id: 'no-stickiness',
     difficulty: 'easy',
-    explanation: 'A node grants votes and pre-votes although it still hears from a leader. A node that cannot reach the leader can then depose it.',
+    explanation:
+      'A node grants votes and pre-votes although it still hears from a leader. A node that cannot reach the leader can then depose it.',
     source: 'dissertation §4.2.3',
     profile: 'partitions',
     needs: { faults: ['partition', 'one-way-cut', 'clog'] },
     // With PreVote, other nodes would refuse such a candidate because its log lacks the leader's newest
     // entries.
     settings: { preVote: false, checkQuorum: true },
-    rules: {
-      ignoresVoteRequest: () => false,
-      mayGrantPreVote: ({ currentTerm }, { term }) => term > currentTerm,
-    },
+    rules: { ignoresVoteRequest: () => false, mayGrantPreVote: ({ currentTerm }, { term }) => term > currentTerm },
   },
   {
     id: 'prevote-as-vote',
@@ -108,13 +109,15 @@ export const electionMutants = sharing({ area: 'election' }, [
     source: 'Raft Fig. 2, persistent state: currentTerm',
     profile: 'crashes',
     needs: { faults: ['crash'] },
-    around: rewriteRecords((record) =>
-      [record.type === 'hardState' || record.type === 'checkpoint' ? { ...record, term: 0 } : record]),
+    around: rewriteRecords((record) => [
+      record.type === 'hardState' || record.type === 'checkpoint' ? { ...record, term: 0 } : record,
+    ]),
   },
   {
     id: 'uptodate-length',
     difficulty: 'medium',
-    explanation: 'A voter prefers the longer log to the one with the later last term, so a deposed leader with a long log can win over committed entries.',
+    explanation:
+      'A voter prefers the longer log to the one with the later last term, so a deposed leader with a long log can win over committed entries.',
     source: 'Raft §5.4.1, "the log with the later term is more up-to-date"',
     profile: 'elections',
     needs: { faults: ['crash', 'pause', 'partition', 'one-way-cut', 'clog'] },
@@ -123,15 +126,16 @@ export const electionMutants = sharing({ area: 'election' }, [
   {
     id: 'no-stepdown',
     difficulty: 'easy',
-    explanation: 'A leader ignores the terms in replies. It remains leader while nodes with a later term reject all its messages.',
+    explanation:
+      'A leader ignores the terms in replies. It remains leader while nodes with a later term reject all its messages.',
     source: 'Raft §5.1, "If a candidate or leader discovers that its term is out of date"',
     profile: 'elections',
     needs: { faults: ['partition', 'one-way-cut', 'clog'] },
     // Without CheckQuorum, a vote request soon deposes the leader, because it is not a reply.
     settings: { checkQuorum: true },
     rules: {
-      observesHigherTerm: (state, message) => rules.observesHigherTerm(state, message)
-        && !(state.role === 'leader' && message.type.endsWith('Reply')),
+      observesHigherTerm: (state, message) =>
+        rules.observesHigherTerm(state, message) && !(state.role === 'leader' && message.type.endsWith('Reply')),
     },
   },
   {
@@ -144,14 +148,15 @@ export const electionMutants = sharing({ area: 'election' }, [
     // other nodes hear from the leader and refuse.
     settings: { preVote: true },
     rules: {
-      followsLeader: (state) => rules.followsLeader(state)
-        && state.role !== 'candidate' && state.preVotesGranted === null,
+      followsLeader: (state) =>
+        rules.followsLeader(state) && state.role !== 'candidate' && state.preVotesGranted === null,
     },
   },
   {
     id: 'timer-any-vote',
     difficulty: 'medium',
-    explanation: 'A node restarts its election timer even when it denies a vote. Candidates that cannot win then keep other nodes from standing for election.',
+    explanation:
+      'A node restarts its election timer even when it denies a vote. Candidates that cannot win then keep other nodes from standing for election.',
     source: 'Raft Fig. 2, Rules for Followers: "or granting vote to candidate"',
     profile: 'elections',
     needs: { faults: ['partition', 'one-way-cut', 'clog'] },
@@ -160,7 +165,8 @@ export const electionMutants = sharing({ area: 'election' }, [
   {
     id: 'fixed-timeout',
     difficulty: 'easy',
-    explanation: 'All nodes have the same election timeout. They become candidates at the same moment and split every vote.',
+    explanation:
+      'All nodes have the same election timeout. They become candidates at the same moment and split every vote.',
     source: 'Raft §5.2, "Raft uses randomized election timeouts"; Fig. 16',
     profile: 'elections',
     rules: { electionTimeout: ({ electionTimeoutMaxUs: us }) => ({ minUs: us, maxUs: us }) },
@@ -168,7 +174,8 @@ export const electionMutants = sharing({ area: 'election' }, [
   {
     id: 'prevote-no-checkquorum',
     difficulty: 'medium',
-    explanation: 'A leader that cannot reach a majority does not step down. Nodes that still hear from it refuse to vote for a candidate that could reach one.',
+    explanation:
+      'A leader that cannot reach a majority does not step down. Nodes that still hear from it refuse to vote for a candidate that could reach one.',
     source: 'dissertation §6.2; Howard & Abraham 2020',
     profile: 'partitions',
     needs: { faults: ['partition', 'one-way-cut', 'clog'] },
@@ -178,7 +185,8 @@ export const electionMutants = sharing({ area: 'election' }, [
   {
     id: 'prevote-term-silent',
     difficulty: 'hard',
-    explanation: 'A node that is refused a pre-vote does not learn of the later term. It keeps asking for pre-votes for a term that is already over.',
+    explanation:
+      'A node that is refused a pre-vote does not learn of the later term. It keeps asking for pre-votes for a term that is already over.',
     source: 'dissertation §9.6; Raft §5.1',
     profile: 'attacks',
     needs: { faults: ['crash', 'pause', 'partition', 'one-way-cut', 'clog'] },
@@ -191,6 +199,11 @@ export const electionMutants = sharing({ area: 'election' }, [
 ]);
 
 function deniesVote(effect: RaftEffect): boolean {
-  return effect.type === 'persist' && effect.then.some((attached) =>
-    attached.type === 'send' && attached.message.type === 'requestVoteReply' && !attached.message.voteGranted);
+  return (
+    effect.type === 'persist' &&
+    effect.then.some(
+      (attached) =>
+        attached.type === 'send' && attached.message.type === 'requestVoteReply' && !attached.message.voteGranted,
+    )
+  );
 }

@@ -13,7 +13,8 @@ export const journalMutants = sharing({ area: 'snapshot-and-storage' }, [
   {
     id: 'torn-tail',
     difficulty: 'medium',
-    explanation: 'After a torn write at the end of its journal, a node also drops earlier records, which it had promised to keep.',
+    explanation:
+      'After a torn write at the end of its journal, a node also drops earlier records, which it had promised to keep.',
     source: 'Raft Fig. 2, "Persistent state on all servers"',
     profile: 'crashes',
     needs: { faults: ['torn-write'] },
@@ -23,7 +24,8 @@ export const journalMutants = sharing({ area: 'snapshot-and-storage' }, [
     id: 'wiped-rejoin',
     area: 'membership',
     difficulty: 'medium',
-    explanation: 'After a torn write at the end of its journal, a node starts with an empty state under its old ID, and breaks the promises that it has forgotten.',
+    explanation:
+      'After a torn write at the end of its journal, a node starts with an empty state under its old ID, and breaks the promises that it has forgotten.',
     source: 'Raft §5.4.3, Fig. 2, "Persistent state on all servers"',
     profile: 'crashes',
     needs: { faults: ['torn-write'] },
@@ -32,7 +34,8 @@ export const journalMutants = sharing({ area: 'snapshot-and-storage' }, [
   {
     id: 'truncate-front',
     difficulty: 'hard',
-    explanation: 'A follower removes conflicting entries starting with the first one. After a crash in between, the others are still there, at indexes that were never theirs.',
+    explanation:
+      'A follower removes conflicting entries starting with the first one. After a crash in between, the others are still there, at indexes that were never theirs.',
     source: 'Raft §5.3, "and all that follow it"',
     profile: 'crashes',
     needs: { faults: ['crash'] },
@@ -42,7 +45,8 @@ export const journalMutants = sharing({ area: 'snapshot-and-storage' }, [
   {
     id: 'gap-closed-up',
     difficulty: 'medium',
-    explanation: 'If a crash has destroyed one record of the journal but not the later ones, a node skips the gap. The later entries move to indexes that were never theirs.',
+    explanation:
+      'If a crash has destroyed one record of the journal but not the later ones, a node skips the gap. The later entries move to indexes that were never theirs.',
     source: 'Raft §5.3, Fig. 2, "Persistent state on all servers"',
     profile: 'crashes',
     needs: { faults: ['lost-write'] },
@@ -51,18 +55,22 @@ export const journalMutants = sharing({ area: 'snapshot-and-storage' }, [
   {
     id: 'gap-refused',
     difficulty: 'easy',
-    explanation: 'A node takes a damaged record for a failed disk unless it is the last one. So it never starts again after a crash that has left a gap among records that were not durable.',
+    explanation:
+      'A node takes a damaged record for a failed disk unless it is the last one. So it never starts again after a crash that has left a gap among records that were not durable.',
     source: 'Raft §2; Fig. 2, "Persistent state on all servers"',
     profile: 'crashes',
     needs: { faults: ['lost-write'] },
     recall: (found) => ({
-      journal: found.map((record, i) => (record.type === 'damaged' && i < found.length - 1 ? { ...record, synced: true } : record)),
+      journal: found.map((record, i) =>
+        record.type === 'damaged' && i < found.length - 1 ? { ...record, synced: true } : record,
+      ),
     }),
   },
   {
     id: 'log-rewritten',
     difficulty: 'medium',
-    explanation: 'To trim its log, a node deletes it and then writes the remaining entries again. A crash between the two writes loses entries that the node has acknowledged.',
+    explanation:
+      'To trim its log, a node deletes it and then writes the remaining entries again. A crash between the two writes loses entries that the node has acknowledged.',
     source: 'Raft §7; Fig. 2, "Persistent state on all servers"',
     profile: 'snapshots',
     needs: { features: ['snapshots'] },
@@ -71,7 +79,10 @@ export const journalMutants = sharing({ area: 'snapshot-and-storage' }, [
       if (effect.type !== 'persist' || record?.type !== 'checkpoint' || record.entries.length === 0) return [effect];
       const { snapshot, entries } = record;
       const rest = entries.map((entry, i): JournalRecord => ({ type: 'append', index: snapshot.index + 1 + i, entry }));
-      return [{ type: 'persist', delta: effect.delta.with(-1, { ...record, entries: [] }), then: [] }, { ...effect, delta: rest }];
+      return [
+        { type: 'persist', delta: effect.delta.with(-1, { ...record, entries: [] }), then: [] },
+        { ...effect, delta: rest },
+      ];
     }),
   },
 ]);

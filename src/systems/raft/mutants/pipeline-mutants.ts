@@ -12,7 +12,8 @@ export const pipelineMutants = sharing({ area: 'replication' }, [
   {
     id: 'stale-nack',
     difficulty: 'medium',
-    explanation: 'A leader acts on a late rejection and moves nextIndex back to entries that the follower has already acknowledged, or even before the first entry.',
+    explanation:
+      'A leader acts on a late rejection and moves nextIndex back to entries that the follower has already acknowledged, or even before the first entry.',
     source: 'Raft §5.3; raft.tla HandleAppendEntriesResponse',
     profile: 'elections',
     rules: {
@@ -25,7 +26,8 @@ export const pipelineMutants = sharing({ area: 'replication' }, [
   {
     id: 'inflight-stall',
     difficulty: 'medium',
-    explanation: 'A leader that has reached its limit of unanswered messages never retries them, so lost messages stay lost.',
+    explanation:
+      'A leader that has reached its limit of unanswered messages never retries them, so lost messages stay lost.',
     source: 'Raft §5.3, "retries AppendEntries RPCs indefinitely"; dissertation §10.2.1',
     needs: { faults: ['loss', 'partition', 'one-way-cut', 'crash'] },
     rules: {
@@ -39,7 +41,8 @@ export const pipelineMutants = sharing({ area: 'replication' }, [
   {
     id: 'no-noop',
     difficulty: 'medium',
-    explanation: 'A new leader appends no entry of its own. It cannot commit the entries of earlier terms until a client writes, so clients that only read wait forever.',
+    explanation:
+      'A new leader appends no entry of its own. It cannot commit the entries of earlier terms until a client writes, so clients that only read wait forever.',
     source: 'Raft §8; dissertation §6.4',
     profile: 'elections',
     rules: { appendsNoOp: () => false },
@@ -47,11 +50,14 @@ export const pipelineMutants = sharing({ area: 'replication' }, [
   {
     id: 'async-append-aba',
     difficulty: 'very hard',
-    explanation: 'A follower confuses the completed write of an overwritten entry with that of the entry now at the same index. It then acknowledges an entry that is not on its disk.',
+    explanation:
+      'A follower confuses the completed write of an overwritten entry with that of the entry now at the same index. It then acknowledges an entry that is not on its disk.',
     source: 'Raft Fig. 2, "updated on stable storage before responding to RPCs"; dissertation §10.2.1',
     needs: { faults: ['crash'] },
-    around: (state, event, step, tookEffect) => mistakesWrite(state, event, step, tookEffect)
-      .flatMap((effect) => (isLateAcknowledgement(effect) ? effect.then : [noteWritten(effect)])),
+    around: (state, event, step, tookEffect) =>
+      mistakesWrite(state, event, step, tookEffect).flatMap((effect) =>
+        isLateAcknowledgement(effect) ? effect.then : [noteWritten(effect)],
+      ),
   },
 ]);
 
@@ -82,13 +88,21 @@ function isOverwritten({ role, leader, log }: Readonly<RaftState>, index: number
 
 /** A message to which the node replies that it has everything up to `index`. */
 function asIfAsked(
-  { currentTerm: term, leader, log }: Readonly<RaftState>, event: RaftEvent, index: number,
+  { currentTerm: term, leader, log }: Readonly<RaftState>,
+  event: RaftEvent,
+  index: number,
 ): RaftEvent {
   if (leader === null) return event;
   const { nowUs, wallUs } = event;
   const message: Message = {
-    type: 'appendEntries', term, leader, prevLogIndex: index, prevLogTerm: log.termAt(index), entries: [],
-    leaderCommit: 0, round: NOT_ASKED,
+    type: 'appendEntries',
+    term,
+    leader,
+    prevLogIndex: index,
+    prevLogTerm: log.termAt(index),
+    entries: [],
+    leaderCommit: 0,
+    round: NOT_ASKED,
   };
   return { type: 'message', nowUs, wallUs, from: leader, message };
 }
@@ -98,6 +112,11 @@ function asIfAsked(
  * write is complete.
  */
 function isLateAcknowledgement(effect: RaftEffect): effect is RaftEffect & { readonly type: 'persist' } {
-  return effect.type === 'persist' && effect.then.some((hanging) =>
-    hanging.type === 'send' && hanging.message.type === 'appendEntriesReply' && hanging.message.round === NOT_ASKED);
+  return (
+    effect.type === 'persist' &&
+    effect.then.some(
+      (hanging) =>
+        hanging.type === 'send' && hanging.message.type === 'appendEntriesReply' && hanging.message.round === NOT_ASKED,
+    )
+  );
 }

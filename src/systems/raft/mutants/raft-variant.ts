@@ -39,8 +39,7 @@ export interface RaftVariant {
  * `step` runs the node's own step on an event, usually on `event`: once, several times or not at all. The hook
  * must call `tookEffect` when it makes a difference. The functions in `common-bugs.ts` do this themselves.
  */
-export type Around =
-  (state: RaftState, event: RaftEvent, step: Step, tookEffect: () => void) => readonly RaftEffect[];
+export type Around = (state: RaftState, event: RaftEvent, step: Step, tookEffect: () => void) => readonly RaftEffect[];
 export type Step = (event: RaftEvent) => readonly RaftEffect[];
 
 export type RaftEvent = NodeEvent<Raft>;
@@ -64,7 +63,8 @@ type MutantInArea = Omit<RaftMutant, 'area'> & { readonly area?: Area };
 
 /** Mutants of one area, and perhaps of one profile. A mutant can override what it shares with the others. */
 export function sharing(
-  shared: Pick<RaftMutant, 'area' | 'profile'>, mutants: readonly MutantInArea[],
+  shared: Pick<RaftMutant, 'area' | 'profile'>,
+  mutants: readonly MutantInArea[],
 ): readonly RaftMutant[] {
   return mutants.map((mutant) => ({ ...shared, ...mutant }));
 }
@@ -78,16 +78,30 @@ export interface RaftNeeds {
 
 /** The kinds of faults that some bug needs. */
 export type FaultName =
-  | 'crash' | 'pause' | 'partition' | 'one-way-cut' | 'clog' | 'slow-disk' | 'drift' | 'fire-timer' | 'loss' | 'duplication'
-  | 'heavy-tail' | 'torn-write' | 'lost-write' | 'blocking-disk' | 'client-duplication';
+  | 'crash'
+  | 'pause'
+  | 'partition'
+  | 'one-way-cut'
+  | 'clog'
+  | 'slow-disk'
+  | 'drift'
+  | 'fire-timer'
+  | 'loss'
+  | 'duplication'
+  | 'heavy-tail'
+  | 'torn-write'
+  | 'lost-write'
+  | 'blocking-disk'
+  | 'client-duplication';
 
 /** What runs of Raft may use beyond elections and replication. */
 export type RaftFeature =
-  | 'membership' | 'learners' | 'transfer' | 'snapshots' | 'sessions' | 'reads' | 'leases' | 'preVote' | 'checkQuorum';
+  'membership' | 'learners' | 'transfer' | 'snapshots' | 'sessions' | 'reads' | 'leases' | 'preVote' | 'checkQuorum';
 
 /** Raft with this one thing changed. Calls `tookEffect` each time that the change makes a difference. */
 export function variantProtocol(
-  { rules: changed = {}, around, recall }: RaftVariant, tookEffect: () => void = () => {},
+  { rules: changed = {}, around, recall }: RaftVariant,
+  tookEffect: () => void = () => {},
 ): Protocol<Raft> {
   const raft = createRaft({ ...rules, ...countedRules(changed, tookEffect) });
   return {
@@ -105,11 +119,14 @@ type Rule = (...given: never[]) => unknown;
  */
 function countedRules(changed: Partial<Rules>, tookEffect: () => void): { readonly [name: string]: Rule } {
   const correct: { readonly [name: string]: Rule } = rules;
-  const counted = ([name, rule]: [string, Rule]): [string, Rule] => [name, (...given) => {
-    const answer = rule(...given);
-    if (!isEqual(answer, answerOf(correct[name], given))) tookEffect();
-    return answer;
-  }];
+  const counted = ([name, rule]: [string, Rule]): [string, Rule] => [
+    name,
+    (...given) => {
+      const answer = rule(...given);
+      if (!isEqual(answer, answerOf(correct[name], given))) tookEffect();
+      return answer;
+    },
+  ];
   return Object.fromEntries(Object.entries(changed).map(counted));
 }
 
@@ -128,17 +145,24 @@ function stepAround(raft: Protocol<Raft>, around: Around, tookEffect: () => void
     // Observers read here what a step did to the log. This must also hold if the hook skips or repeats the
     // node's own step.
     log.beginStep();
-    return around(state, event, (seen) => {
-      const { lowestChange } = log;
-      const effects = raft.step(state, seen);
-      log.lowestChange = Math.min(log.lowestChange, lowestChange);
-      return effects;
-    }, tookEffect);
+    return around(
+      state,
+      event,
+      (seen) => {
+        const { lowestChange } = log;
+        const effects = raft.step(state, seen);
+        log.lowestChange = Math.min(log.lowestChange, lowestChange);
+        return effects;
+      },
+      tookEffect,
+    );
   };
 }
 
 function bootWith(
-  raft: Protocol<Raft>, recall: NonNullable<RaftVariant['recall']>, tookEffect: () => void,
+  raft: Protocol<Raft>,
+  recall: NonNullable<RaftVariant['recall']>,
+  tookEffect: () => void,
 ): Protocol<Raft>['boot'] {
   return (context) => {
     const { journal, repair = [] } = recall(context.recovered);

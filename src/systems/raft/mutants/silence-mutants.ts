@@ -14,19 +14,23 @@ export const silenceMutants = sharing({ area: 'election' }, [
     explanation: 'Nodes wait ten times as long for a leader as their settings say.',
     source: 'Raft §5.2, §5.6',
     rules: {
-      electionTimeout: ({ electionTimeoutMinUs, electionTimeoutMaxUs }) =>
-        ({ minUs: 10 * electionTimeoutMinUs, maxUs: 10 * electionTimeoutMaxUs }),
+      electionTimeout: ({ electionTimeoutMinUs, electionTimeoutMaxUs }) => ({
+        minUs: 10 * electionTimeoutMinUs,
+        maxUs: 10 * electionTimeoutMaxUs,
+      }),
     },
   },
   {
     id: 'old-leader-resets-timer',
     difficulty: 'medium',
-    explanation: 'A node restarts its election timer when it hears from a deposed leader. If that leader never learns of the new term, nobody starts another election.',
+    explanation:
+      'A node restarts its election timer when it hears from a deposed leader. If that leader never learns of the new term, nobody starts another election.',
     source: 'Raft Fig. 2, Rules for Followers: "AppendEntries RPC from current leader"',
     profile: 'elections',
     needs: { faults: ['one-way-cut', 'clog'] },
     around: (state, event, step, tookEffect) => {
-      const isOld = event.type === 'message' && event.message.type === 'appendEntries' && event.message.term < state.currentTerm;
+      const isOld =
+        event.type === 'message' && event.message.type === 'appendEntries' && event.message.term < state.currentTerm;
       const effects = step(event);
       if (!isOld || state.role === 'leader') return effects;
       tookEffect();
@@ -36,7 +40,8 @@ export const silenceMutants = sharing({ area: 'election' }, [
   {
     id: 'needs-everybody',
     difficulty: 'easy',
-    explanation: 'Candidates and leaders wait for all voters instead of a majority, so a single failed node stops the cluster.',
+    explanation:
+      'Candidates and leaders wait for all voters instead of a majority, so a single failed node stops the cluster.',
     source: 'Raft §5.2, §5.3: "a majority of the servers"',
     needs: { faults: ['crash', 'partition', 'pause'] },
     rules: { quorum: (voters) => voters },
@@ -45,12 +50,14 @@ export const silenceMutants = sharing({ area: 'election' }, [
     id: 'lone-voter-waits',
     area: 'replication',
     difficulty: 'medium',
-    explanation: 'A leader looks for new commits only when a follower replies. A leader without followers therefore never commits anything.',
+    explanation:
+      'A leader looks for new commits only when a follower replies. A leader without followers therefore never commits anything.',
     source: 'Raft Fig. 2, Rules for Leaders: "If there exists an N such that N > commitIndex"',
     profile: 'membership',
     needs: { sizes: [1] },
     around: (state, event, step, tookEffect) => {
-      if (event.type !== 'resumed' || event.signal.type !== 'durable' || !rules.isOwnWrite(state, event.signal)) return step(event);
+      if (event.type !== 'resumed' || event.signal.type !== 'durable' || !rules.isOwnWrite(state, event.signal))
+        return step(event);
       state.durableIndex = Math.max(state.durableIndex, event.signal.index);
       tookEffect();
       return [];
@@ -94,7 +101,8 @@ export const silenceMutants = sharing({ area: 'election' }, [
     id: 'transfer-unmarked',
     area: 'reads-clients-transfer',
     difficulty: 'medium',
-    explanation: 'The vote requests after a transfer do not say that the leader has asked for them. Voters that hear from the leader ignore them, so the target loses.',
+    explanation:
+      'The vote requests after a transfer do not say that the leader has asked for them. Voters that hear from the leader ignore them, so the target loses.',
     source: 'dissertation §4.2.3',
     profile: 'transfers',
     needs: { features: ['transfer', 'checkQuorum'] },
@@ -108,7 +116,10 @@ export const silenceMutants = sharing({ area: 'election' }, [
     source: 'dissertation §4.1',
     profile: 'membership',
     needs: { features: ['membership'] },
-    around: answerAtOnce('removeNode', ({ commitIndex }) => ({ type: 'ok', result: { index: commitIndex, value: null } })),
+    around: answerAtOnce('removeNode', ({ commitIndex }) => ({
+      type: 'ok',
+      result: { index: commitIndex, value: null },
+    })),
   },
 ]);
 
@@ -127,6 +138,8 @@ function withoutTransferMark(effect: RaftEffect): RaftEffect {
   return { ...effect, message: { ...effect.message, transfer: false } };
 }
 
-function isResult(effect: RaftEffect): effect is RaftEffect & { readonly type: 'reply'; readonly answer: Answer & { readonly type: 'ok' } } {
+function isResult(
+  effect: RaftEffect,
+): effect is RaftEffect & { readonly type: 'reply'; readonly answer: Answer & { readonly type: 'ok' } } {
   return effect.type === 'reply' && effect.answer.type === 'ok';
 }

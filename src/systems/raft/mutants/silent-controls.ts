@@ -13,13 +13,15 @@ export interface SilentControl extends RaftVariant {
 export const silentControls: readonly SilentControl[] = [
   {
     id: 'commit-index-restarts-low',
-    explanation: 'After a crash, a node\'s commit index starts at its snapshot again, although the node has applied later entries before.',
+    explanation:
+      "After a crash, a node's commit index starts at its snapshot again, although the node has applied later entries before.",
     source: 'Raft Fig. 2, volatile state: commitIndex',
     shownBy: 'commit-index-restarted-low',
   },
   {
     id: 'commit-before-own-disk',
-    explanation: 'A leader commits an entry that a majority of the nodes has on disk, although its own disk does not have it yet.',
+    explanation:
+      'A leader commits an entry that a majority of the nodes has on disk, although its own disk does not have it yet.',
     source: 'dissertation §10.2.1',
     shownBy: 'committed-before-the-leaders-own-disk-had-it',
   },
@@ -32,13 +34,14 @@ export const silentControls: readonly SilentControl[] = [
   },
   {
     id: 'follower-log-is-longer',
-    explanation: 'A follower\'s log is longer than the leader\'s, until the leader overwrites the extra entries.',
+    explanation: "A follower's log is longer than the leader's, until the leader overwrites the extra entries.",
     source: 'Raft §5.3, Fig. 7',
     shownBy: 'follower-log-longer-than-the-new-leaders',
   },
   {
     id: 'pessimistic-next-index',
-    explanation: 'A new leader assumes that its followers lack the last few entries, and sends entries that they already have.',
+    explanation:
+      'A new leader assumes that its followers lack the last few entries, and sends entries that they already have.',
     source: 'Raft Fig. 2, volatile state on leaders: nextIndex',
     shownBy: 'next-index-below-what-a-follower-has',
     rules: { firstNextIndex: ({ firstIndex, lastIndex }) => Math.max(firstIndex, lastIndex - 3) },
@@ -49,7 +52,8 @@ export const silentControls: readonly SilentControl[] = [
     source: 'Raft Fig. 2, AppendEntries 5',
     shownBy: 'lagging-follower-caught-up',
     around: misread((event) => {
-      if (event.type !== 'message' || event.message.type !== 'appendEntries' || event.message.entries.length === 0) return event;
+      if (event.type !== 'message' || event.message.type !== 'appendEntries' || event.message.entries.length === 0)
+        return event;
       return { ...event, message: { ...event.message, leaderCommit: 0 } };
     }),
   },

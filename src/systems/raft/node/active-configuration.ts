@@ -72,7 +72,13 @@ export function progressOfMembers(rules: Rules, state: RaftState): readonly Prog
 
 function createProgress(rules: Rules, { log, nowUs }: RaftState, id: NodeId): Progress {
   return {
-    id, nextIndex: rules.firstNextIndex(log), matchIndex: 0, mode: 'probe', probing: false, heardUs: nowUs, round: 0,
+    id,
+    nextIndex: rules.firstNextIndex(log),
+    matchIndex: 0,
+    mode: 'probe',
+    probing: false,
+    heardUs: nowUs,
+    round: 0,
     transmission: null,
   };
 }

@@ -23,7 +23,11 @@ type Entered = Exclude<Command, ConfigurationCommand>;
  * the leader.
  */
 export function clientRequest(
-  rules: Rules, state: RaftState, request: RequestId, command: Request, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  request: RequestId,
+  command: Request,
+  effects: Effects,
 ): void {
   if (command.type === 'read') {
     clientRead(rules, state, request, command, effects);
@@ -44,9 +48,7 @@ export function clientRequest(
  * Appends the command. The client gets the answer when the entry is applied. A repeated operation may have an
  * answer already. raft.tla ClientRequest.
  */
-function write(
-  rules: Rules, state: RaftState, request: RequestId, command: Entered, effects: Effects,
-): void {
+function write(rules: Rules, state: RaftState, request: RequestId, command: Entered, effects: Effects): void {
   const known = command.type === 'inSession' ? rules.knownReply(state, command) : undefined;
   if (known !== undefined) {
     effects.push(reply(request, { type: 'ok', result: known }));
@@ -59,10 +61,24 @@ function write(
 
 function isForTheLog(command: Request): command is Entered {
   switch (command.type) {
-    case 'get': case 'put': case 'append': case 'delete': case 'compareAndSet':
-    case 'openSession': case 'inSession': return true;
-    case 'read': case 'addLearner': case 'promoteLearner': case 'addVoter': case 'removeNode':
-    case 'changeVoters': case 'transferLeadership': case 'takeSnapshot': return false;
-    default: return unreachable(command);
+    case 'get':
+    case 'put':
+    case 'append':
+    case 'delete':
+    case 'compareAndSet':
+    case 'openSession':
+    case 'inSession':
+      return true;
+    case 'read':
+    case 'addLearner':
+    case 'promoteLearner':
+    case 'addVoter':
+    case 'removeNode':
+    case 'changeVoters':
+    case 'transferLeadership':
+    case 'takeSnapshot':
+      return false;
+    default:
+      return unreachable(command);
   }
 }

@@ -25,7 +25,10 @@ export function advanceCommitIndex(rules: Rules, state: RaftState, effects: Effe
 
 /** The leader's own write is durable. This counts like an acknowledgement from a follower. */
 export function handleOwnWrite(
-  rules: Rules, state: RaftState, signal: Signal & { readonly type: 'durable' }, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  signal: Signal & { readonly type: 'durable' },
+  effects: Effects,
 ): void {
   if (!rules.isOwnWrite(state, signal)) return;
   state.durableIndex = Math.max(state.durableIndex, signal.index);

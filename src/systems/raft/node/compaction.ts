@@ -14,15 +14,26 @@ import type { Raft, RaftState, Signal } from './state.ts';
 
 /** Takes a snapshot of everything that is applied, and writes it. `onceDurable` happens after the write. */
 export function takeSnapshot(
-  rules: Rules, state: RaftState, effects: Effects, onceDurable: readonly Effect<Raft>[] = [],
+  rules: Rules,
+  state: RaftState,
+  effects: Effects,
+  onceDurable: readonly Effect<Raft>[] = [],
 ): void {
   const { lastApplied: index, log, machine, configurations } = state;
   const { index: configurationIndex, configuration } = present(
-    rules.configurationAsOf(configurations, index), 'there is a configuration at every index');
+    rules.configurationAsOf(configurations, index),
+    'there is a configuration at every index',
+  );
   const pieces = rules.piecesOf(state);
   const snapshot: Snapshot = {
-    index, term: log.termAt(index), timeUs: log.entryAt(index).timeUs, configuration, configurationIndex,
-    stateHash: machine.stateHash, pieceCount: pieces.length, pieces,
+    index,
+    term: log.termAt(index),
+    timeUs: log.entryAt(index).timeUs,
+    configuration,
+    configurationIndex,
+    stateHash: machine.stateHash,
+    pieceCount: pieces.length,
+    pieces,
   };
   state.snapshot = snapshot;
   state.compacting = true;
@@ -31,9 +42,7 @@ export function takeSnapshot(
 }
 
 /** An operator asks this node to compact its log now. */
-export function snapshotRequested(
-  rules: Rules, state: RaftState, request: RequestId, effects: Effects,
-): void {
+export function snapshotRequested(rules: Rules, state: RaftState, request: RequestId, effects: Effects): void {
   const { lastApplied: index, snapshot, compacting } = state;
   if (compacting || index === (snapshot?.index ?? 0)) {
     effects.push(reply(request, refuse('nothing-to-compact')));
@@ -46,14 +55,17 @@ export function snapshotRequested(
  * The snapshot is durable, so the log can be trimmed. If another snapshot has replaced it, nothing happens.
  */
 export function handleSnapshotSaved(
-  state: RaftState, signal: Signal & { readonly type: 'snapshotSaved' }, effects: Effects,
+  state: RaftState,
+  signal: Signal & { readonly type: 'snapshotSaved' },
+  effects: Effects,
 ): void {
   const { snapshot, compacting, log } = state;
   if (!compacting || snapshot?.index !== signal.index) return;
   state.compacting = false;
   log.compactTo(snapshot.index, snapshot.term);
-  state.configurations = state.configurations.filter(({ index }, i, all) =>
-    index > snapshot.index || i === all.findLastIndex((other) => other.index <= snapshot.index));
+  state.configurations = state.configurations.filter(
+    ({ index }, i, all) => index > snapshot.index || i === all.findLastIndex((other) => other.index <= snapshot.index),
+  );
   effects.push(persist([checkpoint(state, snapshot)]));
 }
 

@@ -31,9 +31,7 @@ export function replyOnceDurable(delta: readonly JournalRecord[], to: NodeId, re
 }
 
 /** Writes `delta`. The effects in `then` happen after this write and all earlier ones are durable. */
-export function persist(
-  delta: readonly JournalRecord[], then: readonly Effect<Raft>[] = noEffects,
-): Effect<Raft> {
+export function persist(delta: readonly JournalRecord[], then: readonly Effect<Raft>[] = noEffects): Effect<Raft> {
   return { type: 'persist', delta, then };
 }
 

@@ -6,9 +6,7 @@
 import { assert } from '../../../base/assert.ts';
 import type { Effect, NodeId } from '../../../protocol.ts';
 import { progressOfMembers } from './active-configuration.ts';
-import {
-  cancelElectionTimer, type Effects, hardState, nothing, persist, replyOnceDurable, send,
-} from './effects.ts';
+import { cancelElectionTimer, type Effects, hardState, nothing, persist, replyOnceDurable, send } from './effects.ts';
 import { startRounds } from './heartbeat-rounds.ts';
 import { endTransfer } from './leadership-transfer.ts';
 import { startClock } from './log-clock.ts';
@@ -31,16 +29,21 @@ export function timeout(rules: Rules, state: RaftState, effects: Effects, transf
 }
 
 /** The leader has asked this node to take over. The node starts an election at once, without pre-votes. */
-export function handleTimeoutNow(
-  rules: Rules, state: RaftState, request: TimeoutNow, effects: Effects,
-): void {
+export function handleTimeoutNow(rules: Rules, state: RaftState, request: TimeoutNow, effects: Effects): void {
   if (rules.mayTakeOver(state, request)) timeout(rules, state, effects, true);
 }
 
 /** Creates the effects that follow when the candidate's term and vote are durable. raft.tla RequestVote. */
 function requestVotes(state: RaftState, transfer: boolean): readonly Effect<Raft>[] {
   const { candidate, lastLogIndex, lastLogTerm } = candidacyOf(state);
-  const request: RequestVote = { type: 'requestVote', term: state.currentTerm, candidate, lastLogIndex, lastLogTerm, transfer };
+  const request: RequestVote = {
+    type: 'requestVote',
+    term: state.currentTerm,
+    candidate,
+    lastLogIndex,
+    lastLogTerm,
+    transfer,
+  };
   const effects: Effects = [{ type: 'resume', signal: { type: 'voted', term: state.currentTerm } }];
   for (const voter of otherVoters(state)) effects.push(send(voter, request));
   return effects;
@@ -64,7 +67,11 @@ export function otherVoters({ id, adopted }: RaftState): readonly NodeId[] {
  * higher.
  */
 export function handleRequestVoteRequest(
-  rules: Rules, state: RaftState, from: NodeId, request: RequestVote, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  from: NodeId,
+  request: RequestVote,
+  effects: Effects,
 ): void {
   const voteGranted = rules.mayGrantVote(state, request) && rules.isLogUpToDate(request, state.log);
   const mustRecord = voteGranted && state.votedFor !== request.candidate;
@@ -77,7 +84,11 @@ export function handleRequestVoteRequest(
 
 /** raft.tla HandleRequestVoteResponse. */
 export function handleRequestVoteReply(
-  rules: Rules, state: RaftState, from: NodeId, reply: RequestVoteReply, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  from: NodeId,
+  reply: RequestVoteReply,
+  effects: Effects,
 ): void {
   if (rules.countsAsVote(state, reply)) countVote(rules, state, from, effects);
 }
@@ -87,7 +98,10 @@ export function handleRequestVoteReply(
  * vote can be lost.
  */
 export function handleOwnVote(
-  rules: Rules, state: RaftState, signal: Signal & { readonly type: 'voted' }, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  signal: Signal & { readonly type: 'voted' },
+  effects: Effects,
 ): void {
   if (state.role !== 'candidate' || signal.term !== state.currentTerm) return;
   countVote(rules, state, state.id, effects);

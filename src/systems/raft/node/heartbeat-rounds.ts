@@ -35,7 +35,10 @@ export function beginRound(state: RaftState): void {
  * member, or if the reply is not for this leader in this term.
  */
 export function followerThatAnswers(
-  rules: Rules, state: RaftState, from: NodeId, reply: AppendEntriesReply | InstallSnapshotReply,
+  rules: Rules,
+  state: RaftState,
+  from: NodeId,
+  reply: AppendEntriesReply | InstallSnapshotReply,
 ): Progress | undefined {
   if (!rules.answersThisLeader(state, reply)) return undefined;
   const follower = progressOf(state, from);

@@ -22,7 +22,11 @@ import { followLeader } from './terms.ts';
 
 /** The caller has already updated the term, so the request's term is not higher. */
 export function handleInstallSnapshotRequest(
-  rules: Rules, state: RaftState, from: NodeId, request: InstallSnapshot, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  from: NodeId,
+  request: InstallSnapshot,
+  effects: Effects,
 ): void {
   const { header, offset } = request;
   if (!rules.acceptsAppendEntries(state.currentTerm, request)) {
@@ -71,18 +75,32 @@ function install(rules: Rules, state: RaftState, snapshot: Snapshot): void {
 }
 
 function answer(
-  state: RaftState, request: InstallSnapshot, received: number, matchIndex: LogIndex, round = request.round,
+  state: RaftState,
+  request: InstallSnapshot,
+  received: number,
+  matchIndex: LogIndex,
+  round = request.round,
 ): InstallSnapshotReply {
   const { header, offset } = request;
   return {
-    type: 'installSnapshotReply', term: state.currentTerm, index: header.index, offset, received, matchIndex, round,
+    type: 'installSnapshotReply',
+    term: state.currentTerm,
+    index: header.index,
+    offset,
+    received,
+    matchIndex,
+    round,
   };
 }
 
 // ---- The leader ----
 
 export function handleInstallSnapshotReply(
-  rules: Rules, state: RaftState, from: NodeId, reply: InstallSnapshotReply, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  from: NodeId,
+  reply: InstallSnapshotReply,
+  effects: Effects,
 ): void {
   const follower = followerThatAnswers(rules, state, from, reply);
   if (follower === undefined) return;

@@ -63,13 +63,19 @@ export function fingerprintRecord(record: JournalRecord, sink: Sink): void {
       sink.word(hashSnapshot(record.snapshot));
       for (const entry of record.entries) sink.word(entry.hash);
       return;
-    default: unreachable(record);
+    default:
+      unreachable(record);
   }
 }
 
 export type Recovered =
-  | { readonly ok: true; readonly currentTerm: Term; readonly votedFor: NodeId | null;
-      readonly log: Log; readonly snapshot: Snapshot | null }
+  | {
+      readonly ok: true;
+      readonly currentTerm: Term;
+      readonly votedFor: NodeId | null;
+      readonly log: Log;
+      readonly snapshot: Snapshot | null;
+    }
   | { readonly ok: false; readonly reason: string };
 
 /**
@@ -106,10 +112,12 @@ export function recover(records: readonly (JournalRecord | Damaged)[]): Recovere
         log.reset(snapshot.index, snapshot.term, record.entries);
         break;
       case 'damaged':
-        if (record.synced) return { ok: false, reason: `record ${position + 1} of the journal is damaged and had been synced` };
+        if (record.synced)
+          return { ok: false, reason: `record ${position + 1} of the journal is damaged and had been synced` };
         position = records.length;
         break;
-      default: unreachable(record);
+      default:
+        unreachable(record);
     }
   }
   log.beginStep();

@@ -14,7 +14,11 @@ import type { RaftState } from './state.ts';
 
 /** An operator asks the leader to hand over to `target`. */
 export function transferLeadership(
-  rules: Rules, state: RaftState, request: RequestId, target: NodeId, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  request: RequestId,
+  target: NodeId,
+  effects: Effects,
 ): void {
   const refusal = refusalOf(state, target);
   if (refusal !== null) {
@@ -64,7 +68,9 @@ export function endTransfer(state: RaftState, leader: NodeId, effects: Effects):
   const { transfer, commitIndex: index } = state;
   if (transfer === null) return;
   const took = leader === transfer.target;
-  effects.push(reply(transfer.request, took ? { type: 'ok', result: { index, value: null } } : refuse('another-node-leads')));
+  effects.push(
+    reply(transfer.request, took ? { type: 'ok', result: { index, value: null } } : refuse('another-node-leads')),
+  );
   effects.push({ type: 'cancelTimer', timer: 'transfer' });
   state.transfer = null;
 }

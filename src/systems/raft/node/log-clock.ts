@@ -9,7 +9,7 @@ import type { RaftState } from './state.ts';
 /** Called when a leader's term begins. */
 export function startClock(state: RaftState): void {
   const { log, snapshot } = state;
-  const logUs = log.lastIndex > log.baseIndex ? log.entryAt(log.lastIndex).timeUs : snapshot?.timeUs ?? 0;
+  const logUs = log.lastIndex > log.baseIndex ? log.entryAt(log.lastIndex).timeUs : (snapshot?.timeUs ?? 0);
   state.clock = { logUs, nowUs: state.nowUs };
 }
 

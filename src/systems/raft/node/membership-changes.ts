@@ -18,7 +18,11 @@ import { stepDown } from './terms.ts';
 
 /** Starts the change that an operator asks for, or replies why it is not possible. */
 export function changeMembership(
-  rules: Rules, state: RaftState, request: RequestId, change: Change, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  request: RequestId,
+  change: Change,
+  effects: Effects,
 ): void {
   const refusal = refusalOf(rules, state, change);
   if (refusal !== null) {

@@ -139,6 +139,14 @@ export interface ReadIndexReply {
 }
 
 export type Message =
-  | RequestVote | RequestVoteReply | RequestPreVote | RequestPreVoteReply
-  | AppendEntries | AppendEntriesReply | InstallSnapshot | InstallSnapshotReply
-  | TimeoutNow | ReadIndex | ReadIndexReply;
+  | RequestVote
+  | RequestVoteReply
+  | RequestPreVote
+  | RequestPreVoteReply
+  | AppendEntries
+  | AppendEntriesReply
+  | InstallSnapshot
+  | InstallSnapshotReply
+  | TimeoutNow
+  | ReadIndex
+  | ReadIndexReply;

@@ -25,7 +25,11 @@ import { handleOwnWrite } from './commit.ts';
 import { handleSnapshotSaved, takeSnapshot } from './compaction.ts';
 import { type Effects, reply } from './effects.ts';
 import {
-  handleOwnVote, handleRequestVoteReply, handleRequestVoteRequest, handleTimeoutNow, timeout,
+  handleOwnVote,
+  handleRequestVoteReply,
+  handleRequestVoteRequest,
+  handleTimeoutNow,
+  timeout,
 } from './election.ts';
 import { handleInstallSnapshotReply, handleInstallSnapshotRequest } from './install-snapshot.ts';
 import { fingerprintRecord, recover, supersedes } from './journal.ts';
@@ -76,9 +80,7 @@ function boot(rules: Rules, context: BootContext<Raft>): Booted<Raft> {
   const { log, snapshot } = recovered;
   const { id, settings, nowUs, nodes } = context;
   const { minUs, maxUs } = rules.electionTimeout(settings);
-  const first = adopted(rules, 0, {
-    voters: settings.voters ?? nodes, oldVoters: null, learners: settings.learners,
-  });
+  const first = adopted(rules, 0, { voters: settings.voters ?? nodes, oldVoters: null, learners: settings.learners });
   const applied = snapshot === null ? 0 : rules.appliedAtBoot(snapshot, log);
   if (snapshot !== null) log.compactTo(applied, snapshot.term);
   const state: RaftState = {
@@ -86,9 +88,7 @@ function boot(rules: Rules, context: BootContext<Raft>): Booted<Raft> {
     settings,
     nodes,
     electionTimer: { type: 'setTimer', timer: 'election', minUs, maxUs },
-    heartbeatTimer: {
-      type: 'setTimer', timer: 'heartbeat', minUs: settings.heartbeatUs, maxUs: settings.heartbeatUs,
-    },
+    heartbeatTimer: { type: 'setTimer', timer: 'heartbeat', minUs: settings.heartbeatUs, maxUs: settings.heartbeatUs },
     nowUs,
     currentTerm: recovered.currentTerm,
     votedFor: recovered.votedFor,
@@ -141,11 +141,20 @@ function follow(rules: Rules, state: RaftState, committed: boolean, effects: Eff
 
 function handle(rules: Rules, state: RaftState, event: NodeEvent<Raft>, effects: Effects): void {
   switch (event.type) {
-    case 'message': receive(rules, state, event.from, event.message, effects); return;
-    case 'timer': fire(rules, state, event.timer, effects); return;
-    case 'request': request(rules, state, event.request, event.command, effects); return;
-    case 'resumed': resume(rules, state, event.signal, effects); return;
-    default: unreachable(event);
+    case 'message':
+      receive(rules, state, event.from, event.message, effects);
+      return;
+    case 'timer':
+      fire(rules, state, event.timer, effects);
+      return;
+    case 'request':
+      request(rules, state, event.request, event.command, effects);
+      return;
+    case 'resumed':
+      resume(rules, state, event.signal, effects);
+      return;
+    default:
+      unreachable(event);
   }
 }
 
@@ -158,24 +167,51 @@ function receive(rules: Rules, state: RaftState, from: NodeId, message: Message,
   if (type === 'requestVote' && rules.ignoresVoteRequest(state, message)) return;
   if (rules.observesHigherTerm(state, message)) updateTerm(state, message.term, effects);
   switch (type) {
-    case 'requestVote': handleRequestVoteRequest(rules, state, from, message, effects); return;
-    case 'requestVoteReply': handleRequestVoteReply(rules, state, from, message, effects); return;
-    case 'requestPreVote': handleRequestPreVoteRequest(rules, state, from, message, effects); return;
-    case 'requestPreVoteReply': handleRequestPreVoteReply(rules, state, from, message, effects); return;
-    case 'appendEntries': handleAppendEntriesRequest(rules, state, from, message, effects); return;
-    case 'appendEntriesReply': handleAppendEntriesReply(rules, state, from, message, effects); return;
-    case 'installSnapshot': handleInstallSnapshotRequest(rules, state, from, message, effects); return;
-    case 'installSnapshotReply': handleInstallSnapshotReply(rules, state, from, message, effects); return;
-    case 'timeoutNow': handleTimeoutNow(rules, state, message, effects); return;
-    case 'readIndex': handleReadIndex(rules, state, from, message, effects); return;
-    case 'readIndexReply': handleReadIndexReply(state, message); return;
-    default: unreachable(message);
+    case 'requestVote':
+      handleRequestVoteRequest(rules, state, from, message, effects);
+      return;
+    case 'requestVoteReply':
+      handleRequestVoteReply(rules, state, from, message, effects);
+      return;
+    case 'requestPreVote':
+      handleRequestPreVoteRequest(rules, state, from, message, effects);
+      return;
+    case 'requestPreVoteReply':
+      handleRequestPreVoteReply(rules, state, from, message, effects);
+      return;
+    case 'appendEntries':
+      handleAppendEntriesRequest(rules, state, from, message, effects);
+      return;
+    case 'appendEntriesReply':
+      handleAppendEntriesReply(rules, state, from, message, effects);
+      return;
+    case 'installSnapshot':
+      handleInstallSnapshotRequest(rules, state, from, message, effects);
+      return;
+    case 'installSnapshotReply':
+      handleInstallSnapshotReply(rules, state, from, message, effects);
+      return;
+    case 'timeoutNow':
+      handleTimeoutNow(rules, state, message, effects);
+      return;
+    case 'readIndex':
+      handleReadIndex(rules, state, from, message, effects);
+      return;
+    case 'readIndexReply':
+      handleReadIndexReply(state, message);
+      return;
+    default:
+      unreachable(message);
   }
 }
 
 /** Refuses commands that only a leader can create. All others go to `clientRequest`. */
 function request(
-  rules: Rules, state: RaftState, id: RequestId, command: Command | Request | null, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  id: RequestId,
+  command: Command | Request | null,
+  effects: Effects,
 ): void {
   if (command === null || command.type === 'configuration') {
     effects.push(reply(id, { type: 'fail', reason: 'nobody can ask for this' }));
@@ -187,14 +223,21 @@ function request(
 /** Ignores names of timers that this node never sets. */
 function fire(rules: Rules, state: RaftState, timer: string, effects: Effects): void {
   switch (timer) {
-    case 'election': electionTimeout(rules, state, effects); return;
+    case 'election':
+      electionTimeout(rules, state, effects);
+      return;
     case 'heartbeat':
       checkQuorum(rules, state, effects);
       heartbeat(rules, state, effects);
       return;
-    case 'transfer': abortTransfer(state, effects); return;
-    case 'read': giveUpReads(state, effects); return;
-    default: return;
+    case 'transfer':
+      abortTransfer(state, effects);
+      return;
+    case 'read':
+      giveUpReads(state, effects);
+      return;
+    default:
+      return;
   }
 }
 
@@ -211,9 +254,16 @@ function electionTimeout(rules: Rules, state: RaftState, effects: Effects): void
 
 function resume(rules: Rules, state: RaftState, signal: Signal, effects: Effects): void {
   switch (signal.type) {
-    case 'voted': handleOwnVote(rules, state, signal, effects); return;
-    case 'durable': handleOwnWrite(rules, state, signal, effects); return;
-    case 'snapshotSaved': handleSnapshotSaved(state, signal, effects); return;
-    default: unreachable(signal);
+    case 'voted':
+      handleOwnVote(rules, state, signal, effects);
+      return;
+    case 'durable':
+      handleOwnWrite(rules, state, signal, effects);
+      return;
+    case 'snapshotSaved':
+      handleSnapshotSaved(state, signal, effects);
+      return;
+    default:
+      unreachable(signal);
   }
 }

@@ -18,7 +18,13 @@ export function requestPreVotes(rules: Rules, state: RaftState, effects: Effects
   state.leader = null;
   state.preVotesGranted = [];
   const { candidate, lastLogIndex, lastLogTerm } = candidacyOf(state);
-  const request: RequestPreVote = { type: 'requestPreVote', term: state.currentTerm + 1, candidate, lastLogIndex, lastLogTerm };
+  const request: RequestPreVote = {
+    type: 'requestPreVote',
+    term: state.currentTerm + 1,
+    candidate,
+    lastLogIndex,
+    lastLogTerm,
+  };
   for (const voter of otherVoters(state)) effects.push(send(voter, request));
   effects.push(state.electionTimer);
   countPreVote(rules, state, state.preVotesGranted, state.id, effects);
@@ -26,17 +32,28 @@ export function requestPreVotes(rules: Rules, state: RaftState, effects: Effects
 
 /** The reply waits for earlier writes, because it contains this node's term, which must be durable first. */
 export function handleRequestPreVoteRequest(
-  rules: Rules, state: RaftState, from: NodeId, request: RequestPreVote, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  from: NodeId,
+  request: RequestPreVote,
+  effects: Effects,
 ): void {
   const preVoteGranted = rules.mayGrantPreVote(state, request) && rules.isLogUpToDate(request, state.log);
   const reply: RequestPreVoteReply = {
-    type: 'requestPreVoteReply', term: state.currentTerm, forTerm: request.term, preVoteGranted,
+    type: 'requestPreVoteReply',
+    term: state.currentTerm,
+    forTerm: request.term,
+    preVoteGranted,
   };
   effects.push(replyOnceDurable(nothing, from, reply));
 }
 
 export function handleRequestPreVoteReply(
-  rules: Rules, state: RaftState, from: NodeId, reply: RequestPreVoteReply, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  from: NodeId,
+  reply: RequestPreVoteReply,
+  effects: Effects,
 ): void {
   const { preVotesGranted } = state;
   if (preVotesGranted === null || !rules.countsAsPreVote(state, reply)) return;
@@ -44,7 +61,11 @@ export function handleRequestPreVoteReply(
 }
 
 function countPreVote(
-  rules: Rules, state: RaftState, preVotesGranted: NodeId[], voter: NodeId, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  preVotesGranted: NodeId[],
+  voter: NodeId,
+  effects: Effects,
 ): void {
   if (!rules.isNewVote(preVotesGranted, voter)) return;
   preVotesGranted.push(voter);

@@ -19,9 +19,7 @@ import type { PendingRead, RaftState } from './state.ts';
 export const noReadIndexes: RaftState['readIndexes'] = [];
 
 /** Handles a client's read on any node. */
-export function clientRead(
-  rules: Rules, state: RaftState, request: RequestId, read: Read, effects: Effects,
-): void {
+export function clientRead(rules: Rules, state: RaftState, request: RequestId, read: Read, effects: Effects): void {
   const asker = { type: 'client', request, read } as const;
   if (read.way === 'stale') {
     const isBehind = state.lastApplied < read.atLeast;
@@ -73,7 +71,11 @@ function readIndexOf(rules: Rules, state: RaftState): LogIndex | null {
  * not reply.
  */
 export function handleReadIndex(
-  rules: Rules, state: RaftState, from: NodeId, request: ReadIndex, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  from: NodeId,
+  request: ReadIndex,
+  effects: Effects,
 ): void {
   if (state.role !== 'leader' || rules.waitsInVain(state)) return;
   confirm(rules, state, { type: 'follower', node: from, ordinal: request.ordinal }, effects);
@@ -103,7 +105,11 @@ function needsNewRound({ pendingReads, round }: RaftState): boolean {
 }
 
 function answer(
-  rules: Rules, state: RaftState, { request, read }: PendingRead['asker'] & { readonly type: 'client' }, index: LogIndex, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  { request, read }: PendingRead['asker'] & { readonly type: 'client' },
+  index: LogIndex,
+  effects: Effects,
 ): void {
   state.readIndexes = [...state.readIndexes, { request, index }];
   effects.push(result(rules, state, request, read, index));
@@ -117,13 +123,19 @@ function noteReadIndexes(rules: Rules, state: RaftState): void {
 }
 
 function readIndexReply(
-  state: RaftState, { node, ordinal }: PendingRead['asker'] & { readonly type: 'follower' }, readIndex: LogIndex,
+  state: RaftState,
+  { node, ordinal }: PendingRead['asker'] & { readonly type: 'follower' },
+  readIndex: LogIndex,
 ): Effects[number] {
   return send(node, { type: 'readIndexReply', term: state.currentTerm, ordinal, readIndex });
 }
 
 function result(
-  rules: Rules, state: RaftState, request: RequestId, { key }: Read, readIndex: LogIndex,
+  rules: Rules,
+  state: RaftState,
+  request: RequestId,
+  { key }: Read,
+  readIndex: LogIndex,
 ): Effects[number] {
   const index = rules.positionOfRead(state, readIndex);
   return reply(request, { type: 'ok', result: { index, value: state.machine.read(key) } });

@@ -24,9 +24,7 @@ import { followLeader } from './terms.ts';
  * Appends a command to the leader's log. The leader sends the entry while its own write is pending, but
  * counts itself only when the write is durable (diss. §10.2.1). raft.tla ClientRequest.
  */
-export function appendToOwnLog(
-  rules: Rules, state: RaftState, command: Command | null, effects: Effects,
-): LogIndex {
+export function appendToOwnLog(rules: Rules, state: RaftState, command: Command | null, effects: Effects): LogIndex {
   const entry = createEntry(rules.newEntryTerm(state), command, logTime(state));
   state.log.append(entry);
   const index = state.log.lastIndex;
@@ -66,7 +64,11 @@ export function appendEntriesToAll(rules: Rules, state: RaftState, effects: Effe
  * AppendEntries.
  */
 export function appendEntries(
-  rules: Rules, state: RaftState, follower: Progress, previous: AppendEntries | null, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  follower: Progress,
+  previous: AppendEntries | null,
+  effects: Effects,
 ): AppendEntries {
   const getsSnapshot = follower.mode === 'snapshot' || rules.needsSnapshot(state.log, follower);
   if (getsSnapshot) sendSnapshot(rules, state, follower, effects);
@@ -106,7 +108,11 @@ export const noRound = 0;
  * higher.
  */
 export function handleAppendEntriesRequest(
-  rules: Rules, state: RaftState, from: NodeId, request: AppendEntries, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  from: NodeId,
+  request: AppendEntries,
+  effects: Effects,
 ): void {
   if (!rules.acceptsAppendEntries(state.currentTerm, request)) {
     effects.push(replyOnceDurable(nothing, from, rejection(state, request, notCompared, noRound)));
@@ -151,8 +157,14 @@ function appendAll(rules: Rules, state: RaftState, entries: readonly Entry[]): r
 
 function success(state: RaftState, { prevLogIndex, round }: AppendEntries, matchIndex: LogIndex): AppendEntriesReply {
   return {
-    type: 'appendEntriesReply', term: state.currentTerm, success: true, prevLogIndex, matchIndex, conflictTerm: 0,
-    conflictIndex: 0, round,
+    type: 'appendEntriesReply',
+    term: state.currentTerm,
+    success: true,
+    prevLogIndex,
+    matchIndex,
+    conflictTerm: 0,
+    conflictIndex: 0,
+    round,
   };
 }
 
@@ -161,17 +173,30 @@ type Hint = ReturnType<Rules['conflictHint']>;
 const notCompared: Hint = { conflictTerm: 0, conflictIndex: 0 };
 
 function rejection(
-  state: RaftState, { prevLogIndex }: AppendEntries, { conflictTerm, conflictIndex }: Hint, round: number,
+  state: RaftState,
+  { prevLogIndex }: AppendEntries,
+  { conflictTerm, conflictIndex }: Hint,
+  round: number,
 ): AppendEntriesReply {
   return {
-    type: 'appendEntriesReply', term: state.currentTerm, success: false, prevLogIndex, matchIndex: 0, conflictTerm,
-    conflictIndex, round,
+    type: 'appendEntriesReply',
+    term: state.currentTerm,
+    success: false,
+    prevLogIndex,
+    matchIndex: 0,
+    conflictTerm,
+    conflictIndex,
+    round,
   };
 }
 
 /** raft.tla HandleAppendEntriesResponse. */
 export function handleAppendEntriesReply(
-  rules: Rules, state: RaftState, from: NodeId, reply: AppendEntriesReply, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  from: NodeId,
+  reply: AppendEntriesReply,
+  effects: Effects,
 ): void {
   const follower = followerThatAnswers(rules, state, from, reply);
   if (follower === undefined) return;
@@ -184,7 +209,11 @@ export function handleAppendEntriesReply(
  * next batch.
  */
 function handleSuccess(
-  rules: Rules, state: RaftState, follower: Progress, reply: AppendEntriesReply, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  follower: Progress,
+  reply: AppendEntriesReply,
+  effects: Effects,
 ): void {
   const endsProbe = follower.mode === 'probe' && rules.answersProbe(follower, reply);
   follower.matchIndex = rules.matchIndexOnSuccess(follower, reply);
@@ -198,7 +227,11 @@ function handleSuccess(
 
 /** "After a rejection, the leader decrements nextIndex and retries" (Raft §5.3). */
 function handleRejection(
-  rules: Rules, state: RaftState, follower: Progress, reply: AppendEntriesReply, effects: Effects,
+  rules: Rules,
+  state: RaftState,
+  follower: Progress,
+  reply: AppendEntriesReply,
+  effects: Effects,
 ): void {
   const nextIndex = rules.nextIndexOnRejection(follower, state.log, reply);
   const goesBack = nextIndex < follower.nextIndex;

@@ -27,10 +27,17 @@ export function sendSnapshot(rules: Rules, state: RaftState, follower: Progress,
 export function sendChunk(state: RaftState, to: NodeId, transmission: Transmission, effects: Effects): void {
   transmission.sentUs = state.nowUs;
   const { snapshot, received: offset } = transmission;
-  effects.push(send(to, {
-    type: 'installSnapshot', term: state.currentTerm, leader: state.id, header: headerOf(snapshot), offset,
-    pieces: chunkOf(snapshot.pieces, offset, state.settings.snapshotChunkBytes), round: state.round,
-  }));
+  effects.push(
+    send(to, {
+      type: 'installSnapshot',
+      term: state.currentTerm,
+      leader: state.id,
+      header: headerOf(snapshot),
+      offset,
+      pieces: chunkOf(snapshot.pieces, offset, state.settings.snapshotChunkBytes),
+      round: state.round,
+    }),
+  );
 }
 
 /** As many pieces as fit into a chunk, but at least one. */

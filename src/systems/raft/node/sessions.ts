@@ -39,7 +39,14 @@ export class Sessions {
   }
 
   create(id: SessionId, timeUs: Micros): Session {
-    const session: Session = { id, lastActiveUs: timeUs, activity: ++this.activities, unanswered: 1, replies: new Map(), hash: 0 };
+    const session: Session = {
+      id,
+      lastActiveUs: timeUs,
+      activity: ++this.activities,
+      unanswered: 1,
+      replies: new Map(),
+      hash: 0,
+    };
     this.add(session);
     return session;
   }

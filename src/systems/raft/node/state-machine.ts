@@ -51,12 +51,20 @@ export class StateMachine {
     this.sessions.expire(timeUs, this.isExpired);
     if (command === null) return done(index, null);
     switch (command.type) {
-      case 'configuration': return done(index, null);
-      case 'openSession': return done(index, this.sessions.create(index, timeUs).id);
-      case 'inSession': return this.applyInSession(index, command, timeUs);
-      case 'get': case 'put': case 'append': case 'delete': case 'compareAndSet':
+      case 'configuration':
+        return done(index, null);
+      case 'openSession':
+        return done(index, this.sessions.create(index, timeUs).id);
+      case 'inSession':
+        return this.applyInSession(index, command, timeUs);
+      case 'get':
+      case 'put':
+      case 'append':
+      case 'delete':
+      case 'compareAndSet':
         return done(index, this.store.apply(command));
-      default: return unreachable(command);
+      default:
+        return unreachable(command);
     }
   }
 

@@ -12,18 +12,30 @@ import { hashPiece, hashSnapshot, headerBytes, type Piece, pieceBytes } from '..
  */
 export function messageBytes(message: Message): number {
   switch (message.type) {
-    case 'requestVote': return 18;
-    case 'requestVoteReply': return 6;
-    case 'requestPreVote': return 17;
-    case 'requestPreVoteReply': return 10;
-    case 'appendEntries': return 25 + entriesBytes(message.entries);
-    case 'appendEntriesReply': return 26;
-    case 'installSnapshot': return 17 + headerBytes(message.header) + piecesBytes(message.pieces);
-    case 'installSnapshotReply': return 25;
-    case 'timeoutNow': return 9;
-    case 'readIndex': return 9;
-    case 'readIndexReply': return 13;
-    default: return unreachable(message);
+    case 'requestVote':
+      return 18;
+    case 'requestVoteReply':
+      return 6;
+    case 'requestPreVote':
+      return 17;
+    case 'requestPreVoteReply':
+      return 10;
+    case 'appendEntries':
+      return 25 + entriesBytes(message.entries);
+    case 'appendEntriesReply':
+      return 26;
+    case 'installSnapshot':
+      return 17 + headerBytes(message.header) + piecesBytes(message.pieces);
+    case 'installSnapshotReply':
+      return 25;
+    case 'timeoutNow':
+      return 9;
+    case 'readIndex':
+      return 9;
+    case 'readIndexReply':
+      return 13;
+    default:
+      return unreachable(message);
   }
 }
 
@@ -83,7 +95,8 @@ export function fingerprintMessage(message: Message, sink: Sink): void {
     case 'readIndexReply':
       sink.word(combined(15, message.term, message.ordinal, message.readIndex));
       return;
-    default: unreachable(message);
+    default:
+      unreachable(message);
   }
 }
 

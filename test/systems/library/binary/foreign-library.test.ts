@@ -23,7 +23,8 @@ function counting(requests: Uint8Array[], describeMore: (answer: RequestWriter) 
           for (const byte of [0, 0, 1]) answer.u8(byte);
           describeMore(answer);
           break;
-        case EVENT.stop: break;
+        case EVENT.stop:
+          break;
         default:
           for (const _ of ['term', 'commit']) answer.u64(0);
           answer.bytes.fill(0, 0, 25);
@@ -63,5 +64,12 @@ test('a description may end where earlier adapters end it', () => {
     return (settings as { readonly electionTimeoutMinUs: unknown }).electionTimeoutMinUs;
   };
   expect(timeoutOf(counting([]))).toBeLessThan(1_000_000);
-  expect(timeoutOf(counting([], (answer) => { answer.u64(5_000_000); answer.u32(0); }))).toBe(5_000_000);
+  expect(
+    timeoutOf(
+      counting([], (answer) => {
+        answer.u64(5_000_000);
+        answer.u32(0);
+      }),
+    ),
+  ).toBe(5_000_000);
 });

@@ -17,14 +17,35 @@ test.each([
   ['gives a member of a wrong type', 'type', 'ContractError', 'its answer is wrong at do.0.index ('],
 ])('a program that %s has a violation with its case, and the campaign continues', async (_, mistake, error, reason) => {
   const out = folder();
-  const { campaign } = await spawned('campaign', '--system', system(mistake), ...seeds, '--shrink-attempts', '0', '--out', out, '--json');
-  expect(campaign).toMatchObject({ passed: 2, failed: 1, violations: [{ seed: 3, signature: `no-exception/node-threw[${error}]` }] });
+  const { campaign } = await spawned(
+    'campaign',
+    '--system',
+    system(mistake),
+    ...seeds,
+    '--shrink-attempts',
+    '0',
+    '--out',
+    out,
+    '--json',
+  );
+  expect(campaign).toMatchObject({
+    passed: 2,
+    failed: 1,
+    violations: [{ seed: 3, signature: `no-exception/node-threw[${error}]` }],
+  });
   expect(campaign.violations[0]?.message).toContain(`threw ${error}: piped-raft, event tick: ${reason}`);
   expect(caseNames(out)).toHaveLength(1);
 });
 
 test('a program that never answers is ended together with the script that started it', async () => {
-  const { replay } = await spawned('replay', '--system', `pipe:sh -c "${system('silence').slice('pipe:'.length)}; exit"`, '--seed', '3', '--json');
+  const { replay } = await spawned(
+    'replay',
+    '--system',
+    `pipe:sh -c "${system('silence').slice('pipe:'.length)}; exit"`,
+    '--seed',
+    '3',
+    '--json',
+  );
   expect(replay.violation?.message).toContain('its process did not return for 10 seconds');
 });
 

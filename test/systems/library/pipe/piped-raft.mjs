@@ -13,10 +13,18 @@ const MISTAKES = {
     process.stderr.write('\x1B[31mout of ideas\n');
     process.exit(7);
   },
-  text: () => { process.stdout.write('\x1B[31mhello\n'); },
-  long: () => { process.stdout.write('x'.repeat(65 << 20)); },
-  unknown: (answer) => { print({ ...answer, colour: 'red' }); },
-  type: (answer) => { print({ ...answer, do: [{ type: 'apply', index: '1', data: null }] }); },
+  text: () => {
+    process.stdout.write('\x1B[31mhello\n');
+  },
+  long: () => {
+    process.stdout.write('x'.repeat(65 << 20));
+  },
+  unknown: (answer) => {
+    print({ ...answer, colour: 'red' });
+  },
+  type: (answer) => {
+    print({ ...answer, do: [{ type: 'apply', index: '1', data: null }] });
+  },
   chatter: (answer) => {
     process.stderr.write('x'.repeat(1 << 20));
     print(answer);
@@ -28,10 +36,13 @@ class Host {
   constructor({ id, voters, settings, disk, seed, random }) {
     Object.assign(this, { id, voters, settings, disk, requests: [], callbacks: [] });
     let state = seed;
-    this.random = seed === null ? () => random : () => {
-      state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-      return state / 2 ** 32;
-    };
+    this.random =
+      seed === null
+        ? () => random
+        : () => {
+            state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+            return state / 2 ** 32;
+          };
   }
 
   write(records, done) {
@@ -60,11 +71,20 @@ function handle(event) {
   }
   const { host, raft } = nodes.get(event.node);
   switch (event.event) {
-    case 'tick': raft.tick(); break;
-    case 'campaign': raft.campaign(); break;
-    case 'receive': raft.receive(event.from, event.body); break;
-    case 'propose': raft.propose(event.data); break;
-    case 'stored': host.callbacks[event.id - 1]?.();
+    case 'tick':
+      raft.tick();
+      break;
+    case 'campaign':
+      raft.campaign();
+      break;
+    case 'receive':
+      raft.receive(event.from, event.body);
+      break;
+    case 'propose':
+      raft.propose(event.data);
+      break;
+    case 'stored':
+      host.callbacks[event.id - 1]?.();
   }
   const status = raft.status();
   const answer = { status, do: host.requests.splice(0) };
@@ -78,7 +98,8 @@ function print(answer) {
 
 for await (const line of createInterface({ input: process.stdin })) {
   const event = JSON.parse(line);
-  if (event.event === 'describe') print({ name: 'piped-raft', features: ['campaign'], fixed: { preVote: false, checkQuorum: false } });
+  if (event.event === 'describe')
+    print({ name: 'piped-raft', features: ['campaign'], fixed: { preVote: false, checkQuorum: false } });
   else if (event.event === 'stop') print({});
   else handle(event);
 }

@@ -48,7 +48,10 @@ it('equal seeds give equal runs', async () => {
 });
 
 it('an error that the library does not handle is a violation, with its place', async () => {
-  const source = TIMED_RAFT.replace('setInterval(() => node.tick()', "setInterval(() => { Promise.reject(new Error('lost')); }");
+  const source = TIMED_RAFT.replace(
+    'setInterval(() => node.tick()',
+    "setInterval(() => { Promise.reject(new Error('lost')); }",
+  );
   const [result] = await outcomes(source, 'calm', [0]);
   expect(result?.violations[0]?.message).toMatch(/threw Error: Error: lost\s+at .*node\.js:6:/);
 });

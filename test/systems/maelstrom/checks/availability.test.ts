@@ -16,6 +16,8 @@ test('enough requests must succeed', () => {
 
 test('a finding names the first request without success', () => {
   expect(judged(1, true, false, false)).toMatchObject({
-    clause: 'unavailable', involves: [1], message: 'Only 1 of 3 requests succeeded (33.3 %), but 100 % must.',
+    clause: 'unavailable',
+    involves: [1],
+    message: 'Only 1 of 3 requests succeeded (33.3 %), but 100 % must.',
   });
 });

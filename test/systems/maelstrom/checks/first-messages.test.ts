@@ -21,7 +21,10 @@ test.each([
   ['nodes that have started', 'on.init = async () => { if (id === "n0") await greet(); };'],
   ['nodes that wait for it too', 'on.init = async () => { await greet(); };'],
   ['other nodes in "topology"', 'on.topology = async ({ topology }) => { await greet(); neighbours = topology[id]; };'],
-  ['a message of a node that starts', 'const greeted = new Promise((resolve) => { on.hello = resolve; }); on.init = async () => { await (id === "n0" ? greet() : greeted); };'],
+  [
+    'a message of a node that starts',
+    'const greeted = new Promise((resolve) => { on.hello = resolve; }); on.init = async () => { await (id === "n0" ? greet() : greeted); };',
+  ],
 ])('a node that starts can wait for %s', async (_name, code) => {
   const { violations, goals } = runMaelstrom(await systemWith(BROADCAST + code), { workload: 'broadcast', seed: 1 });
   expect(violations).toEqual([]);
@@ -29,6 +32,8 @@ test.each([
 });
 
 test('a node that starts slowly receives neither the requests of clients, nor the messages that these cause', async () => {
-  const system = await systemWith(`${BROADCAST} on.init = async () => { if (id === "n0") { await greet(); await sleep(2000); } };`);
+  const system = await systemWith(
+    `${BROADCAST} on.init = async () => { if (id === "n0") { await greet(); await sleep(2000); } };`,
+  );
   expect(runMaelstrom(system, { workload: 'broadcast', seed: 1 }).violations).toEqual([]);
 });

@@ -30,12 +30,20 @@ describe('the services', () => {
     const ask = (body: JsonObject): JsonObject => kv.handle('n1', body, first);
     const key = { b: [1, 'x'], a: null };
     const sameKey = { a: null, b: [1, 'x'] };
-    expect(ask({ type: 'read', key })).toEqual({ type: 'error', code: 20, text: 'key {"b":[1,"x"],"a":null} does not exist' });
+    expect(ask({ type: 'read', key })).toEqual({
+      type: 'error',
+      code: 20,
+      text: 'key {"b":[1,"x"],"a":null} does not exist',
+    });
     expect(ask({ type: 'cas', key, from: 1, to: 2 })).toMatchObject({ type: 'error', code: 20 });
     expect(ask({ type: 'write', key, value: { x: [1], y: 2 } })).toEqual({ type: 'write_ok' });
     expect(ask({ type: 'cas', key: sameKey, from: { y: 2, x: [1] }, to: null })).toEqual({ type: 'cas_ok' });
     expect(ask({ type: 'read', key: sameKey })).toEqual({ type: 'read_ok', value: null });
-    expect(ask({ type: 'cas', key, from: 1, to: 2 })).toEqual({ type: 'error', code: 22, text: 'expected 1, but had null' });
+    expect(ask({ type: 'cas', key, from: 1, to: 2 })).toEqual({
+      type: 'error',
+      code: 22,
+      text: 'expected 1, but had null',
+    });
     expect(ask({ type: 'read', key: 1 })).toMatchObject({ code: 20 });
     expect(ask({ type: 'cas', key: 1, from: 7, to: 2, create_if_not_exists: true })).toEqual({ type: 'cas_ok' });
     expect(ask({ type: 'cas', key: 1, from: 7, to: 3, create_if_not_exists: true })).toMatchObject({ code: 22 });
@@ -45,17 +53,29 @@ describe('the services', () => {
 
   test.each(kvNames)('%s explains requests that it can not execute', (name) => {
     const ask = (body: JsonObject): JsonObject => service(name).handle('n1', body, first);
-    expect(ask({ type: 'delete', key: 1 })).toEqual({ type: 'error', code: 10, text: `${name} has no request delete, only read, write, cas` });
+    expect(ask({ type: 'delete', key: 1 })).toEqual({
+      type: 'error',
+      code: 10,
+      text: `${name} has no request delete, only read, write, cas`,
+    });
     expect(ask({ type: 'read' })).toEqual({ type: 'error', code: 12, text: 'a read needs the member key' });
     expect(ask({ type: 'write', key: 1 })).toEqual({ type: 'error', code: 12, text: 'a write needs the member value' });
-    expect(ask({ type: 'cas', key: 1, from: 2 })).toEqual({ type: 'error', code: 12, text: 'a cas needs the member to' });
+    expect(ask({ type: 'cas', key: 1, from: 2 })).toEqual({
+      type: 'error',
+      code: 12,
+      text: 'a cas needs the member to',
+    });
     expect(ask({ key: 1 })).toEqual({ type: 'error', code: 12, text: 'the body of a request needs a type' });
   });
 
   test('lin-tso counts its requests', () => {
     const oracle = service('lin-tso');
     expect(['n1', 'n2', 'n1'].map((client) => oracle.handle(client, { type: 'ts' }, first)['ts'])).toEqual([0, 1, 2]);
-    expect(oracle.handle('n1', { type: 'read' }, first)).toEqual({ type: 'error', code: 10, text: 'lin-tso has no request read, only ts' });
+    expect(oracle.handle('n1', { type: 'read' }, first)).toEqual({
+      type: 'error',
+      code: 10,
+      text: 'lin-tso has no request read, only ts',
+    });
   });
 });
 
@@ -86,7 +106,14 @@ function verdict(kv: Service, all: readonly Step[], level: Level): string {
   const operations = all.map(({ client, call, choices }) => {
     const rest = [...choices];
     const answer = kv.handle(`n${client}`, bodyOf(call), () => rest.shift() ?? 0);
-    return { process: client, input: call, output: answerOf(call, answer), isOpen: false, call: mention, answer: mention };
+    return {
+      process: client,
+      input: call,
+      output: answerOf(call, answer),
+      isOpen: false,
+      call: mention,
+      answer: mention,
+    };
   });
   const events = operations.flatMap((_, number) => [number, ~number]);
   return verdictOf({ operations, events }, valueModel('kv', null), level).verdict;
@@ -98,7 +125,7 @@ function bodyOf(call: Call): JsonObject {
 
 function answerOf(call: Call, answer: JsonObject): Answer {
   if (call.type === 'cas') return answer['type'] === 'cas_ok';
-  return call.type === 'read' && answer['type'] === 'read_ok' ? answer['value'] as Value : null;
+  return call.type === 'read' && answer['type'] === 'read_ok' ? (answer['value'] as Value) : null;
 }
 
 function write(client: number, written: number): Step {
@@ -126,7 +153,8 @@ describe('the consistency of the services', () => {
 
   test('seq-kv forgets old versions', () => {
     const kv = service('seq-kv');
-    for (let written = 1; written <= 100; written++) kv.handle('n1', { type: 'write', key: 'x', value: written }, first);
+    for (let written = 1; written <= 100; written++)
+      kv.handle('n1', { type: 'write', key: 'x', value: written }, first);
     expect(kv.handle('n2', { type: 'read', key: 'x' }, first)).toEqual({ type: 'read_ok', value: 69 });
     expect(kv.handle('n2', { type: 'read', key: 'x' }, last)).toEqual({ type: 'read_ok', value: 100 });
     expect(kv.handle('n2', { type: 'read', key: 'x' }, first)).toEqual({ type: 'read_ok', value: 100 });

@@ -4,12 +4,25 @@
 import { describe, expect, test } from 'vitest';
 import { rewrite } from '../../../../src/systems/raft/mutants/common-bugs.ts';
 import { type Around, type RaftVariant, variantProtocol } from '../../../../src/systems/raft/mutants/raft-variant.ts';
-import { appendEntries, entries, leader, matched, requestVote, TestNode, type NodeOptions } from '../../../support/raft-node.ts';
+import {
+  appendEntries,
+  entries,
+  leader,
+  matched,
+  requestVote,
+  TestNode,
+  type NodeOptions,
+} from '../../../support/raft-node.ts';
 
 /** A node with a bug, and a function that returns how often the bug took effect. */
-function broken(change: Pick<RaftVariant, 'around' | 'rules'>): { readonly options: NodeOptions; readonly count: () => number } {
+function broken(change: Pick<RaftVariant, 'around' | 'rules'>): {
+  readonly options: NodeOptions;
+  readonly count: () => number;
+} {
   let count = 0;
-  const raft = variantProtocol({ id: 'bug', explanation: 'A bug.', source: 'Raft', ...change }, () => { count++; });
+  const raft = variantProtocol({ id: 'bug', explanation: 'A bug.', source: 'Raft', ...change }, () => {
+    count++;
+  });
   return { options: { raft }, count: () => count };
 }
 
@@ -45,9 +58,16 @@ describe('a hook around a step', () => {
     const { options, count } = broken({
       around: (state, event, step, tookEffect) => {
         const { currentTerm: term } = state;
-        return rewrite((effect) => [effect.type !== 'persist' ? effect : {
-          ...effect, then: effect.then.map((each) => (each.type === 'send' ? { ...each, message: { ...each.message, term } } : each)),
-        }])(state, event, step, tookEffect);
+        return rewrite((effect) => [
+          effect.type !== 'persist'
+            ? effect
+            : {
+                ...effect,
+                then: effect.then.map((each) =>
+                  each.type === 'send' ? { ...each, message: { ...each.message, term } } : each,
+                ),
+              },
+        ])(state, event, step, tookEffect);
       },
     });
     const node = new TestNode({ ...options, term: 3 });

@@ -26,7 +26,10 @@ test.each<readonly [string, string, Change]>([
   ['gap-refused', 'gaps among unsynced records', setting('disk', { gapPpm: 0 })],
   ['gap-closed-up', 'gaps among unsynced records', setting('disk', { gapPpm: 0 })],
 ])('%s is found only with %s', (mutant, _condition, without) => {
-  const { profile: name = 'default' } = present(raftSystem.mutants.find(({ id }) => id === mutant), mutant);
+  const { profile: name = 'default' } = present(
+    raftSystem.mutants.find(({ id }) => id === mutant),
+    mutant,
+  );
   const profile = present(findProfile(raftSystem, name), name);
   const isFound = (seed: number, change: Change): boolean => {
     const drawn = drawCase(raftSystem, profile, seed, 'outcome', { mutant });

@@ -34,12 +34,17 @@ function append(index: number, term: Term, from = index): JournalRecord {
  * journal.
  */
 function boot(mutant: string, found: Found): { readonly memory: Memory; readonly disk: readonly JournalRecord[] } {
-  const variant = present(journalMutants.find(({ id }) => id === mutant), 'such a mutant');
+  const variant = present(
+    journalMutants.find(({ id }) => id === mutant),
+    'such a mutant',
+  );
   const context = { id: 3, nodes: [1, 2, 3], settings: defaultSettings, recovered: found, nowUs: 0, wallUs: 0 };
   const booted = variantProtocol(variant).boot(context);
   if (!booted.ok) throw new Error(booted.reason);
   const { state, effects } = booted;
-  const log = entriesOf(state).map(({ term, command }) => (command?.type === 'put' ? `${command.value}@${term}` : 'another'));
+  const log = entriesOf(state).map(({ term, command }) =>
+    command?.type === 'put' ? `${command.value}@${term}` : 'another',
+  );
   const added = effects.flatMap((effect) => (effect.type === 'persist' ? effect.delta : []));
   return {
     memory: { term: state.currentTerm, votedFor: state.votedFor, log },

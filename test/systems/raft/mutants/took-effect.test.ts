@@ -15,15 +15,19 @@ import type { System } from '../../../../src/system-interface/system.ts';
 const profile = present(raftSystem.profiles[0], 'a profile');
 const caseOf = (mutant?: string) => drawCase(raftSystem, profile, 3, 'end', mutant === undefined ? {} : { mutant });
 
-test.each(['no-uptodate', 'ack-before-sync', 'torn-tail'])('counting how often %s takes effect is deterministic and does not change the run', (mutant) => {
-  const uncounted: System = {
-    ...raftSystem, mutants: raftSystem.mutants.map((each) => ({ ...each, counted: () => each.protocol })),
-  };
-  const { tookEffect, ...outcome } = run(caseOf(mutant), raftSystem);
-  expect(tookEffect).toBeGreaterThanOrEqual(0);
-  expect(run(caseOf(mutant), raftSystem)).toEqual({ tookEffect, ...outcome });
-  expect(run(caseOf(mutant), uncounted)).toEqual({ tookEffect: 0, ...outcome });
-});
+test.each(['no-uptodate', 'ack-before-sync', 'torn-tail'])(
+  'counting how often %s takes effect is deterministic and does not change the run',
+  (mutant) => {
+    const uncounted: System = {
+      ...raftSystem,
+      mutants: raftSystem.mutants.map((each) => ({ ...each, counted: () => each.protocol })),
+    };
+    const { tookEffect, ...outcome } = run(caseOf(mutant), raftSystem);
+    expect(tookEffect).toBeGreaterThanOrEqual(0);
+    expect(run(caseOf(mutant), raftSystem)).toEqual({ tookEffect, ...outcome });
+    expect(run(caseOf(mutant), uncounted)).toEqual({ tookEffect: 0, ...outcome });
+  },
+);
 
 test('the correct Raft has no count', () => {
   expect(run(caseOf(), raftSystem)).not.toHaveProperty('tookEffect');

@@ -11,8 +11,15 @@ const SEEDS = Array.from({ length: 3 }, (_, seed) => seed);
 test('no mutant is called unreachable in a profile whose first runs show it', () => {
   for (const profile of raftProfiles) {
     const unreachable = raftSystem.mutants.filter(({ needs }) => whyUnreachable(needs, profile) !== null);
-    const shown = unreachable.filter(({ id: mutant }) => SEEDS.some((seed) =>
-      reaches(run(drawCase(raftSystem, profile, seed, 'outcome', { mutant }), raftSystem).violations, 'outcome')));
-    if (profile.beyondModel !== true) expect(shown.map(({ id }) => id), profile.name).toEqual([]);
+    const shown = unreachable.filter(({ id: mutant }) =>
+      SEEDS.some((seed) =>
+        reaches(run(drawCase(raftSystem, profile, seed, 'outcome', { mutant }), raftSystem).violations, 'outcome'),
+      ),
+    );
+    if (profile.beyondModel !== true)
+      expect(
+        shown.map(({ id }) => id),
+        profile.name,
+      ).toEqual([]);
   }
 });

@@ -19,8 +19,20 @@ test('no seed shows a violation, and every kind of request succeeds in some run'
     for (const [what, count] of storm.counts) counts.set(what, (counts.get(what) ?? 0) + count);
   }
   expect([...counts.keys()].sort()).toEqual([
-    'addLearner', 'addVoter', 'changeVoters', 'inSession', 'installed', 'openSession', 'promoteLearner',
-    'read follower', 'read lease', 'read readIndex', 'read stale', 'removeNode', 'takeSnapshot', 'transferLeadership',
+    'addLearner',
+    'addVoter',
+    'changeVoters',
+    'inSession',
+    'installed',
+    'openSession',
+    'promoteLearner',
+    'read follower',
+    'read lease',
+    'read readIndex',
+    'read stale',
+    'removeNode',
+    'takeSnapshot',
+    'transferLeadership',
   ]);
 });
 
@@ -33,8 +45,10 @@ test('after some elections and heartbeats, all members have the same state', () 
     expect(ruler.state.adopted.configuration.oldVoters, `seed ${seed}`).toBeNull();
     const members = membersOf(ruler.state.adopted.configuration).map((id) => at(nodes, id - 1));
     for (const { state } of members) {
-      expect([state.lastApplied, state.machine.stateHash], `seed ${seed}`)
-        .toEqual([ruler.state.log.lastIndex, ruler.state.machine.stateHash]);
+      expect([state.lastApplied, state.machine.stateHash], `seed ${seed}`).toEqual([
+        ruler.state.log.lastIndex,
+        ruler.state.machine.stateHash,
+      ]);
     }
   }
 });
@@ -42,31 +56,48 @@ test('after some elections and heartbeats, all members have the same state', () 
 // Mutants that this simple schedule finds. Campaigns find the others.
 describe('the schedule finds', () => {
   const mutants: [string, Partial<Rules>, string][] = [
-    ['a majority of both sets of voters together', {
-      voterSets: ({ voters, oldVoters }) => [[...new Set([...voters, ...oldVoters ?? []])]],
-    }, 'state machine safety'],
-    ['voters that are changed at once', {
-      changed: (configuration, change) => ({ ...rules.changed(configuration, change), oldVoters: null }),
-    }, 'state machine safety'],
-    ['a configuration that waits for its commit', {
-      inForce: ({ configurations: all, commitIndex }) => all.findLast(({ index }) => index <= commitIndex),
-    }, 'state machine safety'],
-    ['a snapshot without sessions', {
-      piecesOf: ({ machine }) => machine.pieces().filter(({ type }) => type === 'slot'),
-    }, 'states differ'],
+    [
+      'a majority of both sets of voters together',
+      { voterSets: ({ voters, oldVoters }) => [[...new Set([...voters, ...(oldVoters ?? [])])]] },
+      'state machine safety',
+    ],
+    [
+      'voters that are changed at once',
+      { changed: (configuration, change) => ({ ...rules.changed(configuration, change), oldVoters: null }) },
+      'state machine safety',
+    ],
+    [
+      'a configuration that waits for its commit',
+      { inForce: ({ configurations: all, commitIndex }) => all.findLast(({ index }) => index <= commitIndex) },
+      'state machine safety',
+    ],
+    [
+      'a snapshot without sessions',
+      { piecesOf: ({ machine }) => machine.pieces().filter(({ type }) => type === 'slot') },
+      'states differ',
+    ],
     ['a node that forgets at boot what its snapshot has applied', { appliedAtBoot: () => 0 }, 'states differ'],
     ['chunks taken as they come', { isNextChunk: () => true }, 'states differ'],
     ['chunks of two snapshots put together', { continues: () => true }, 'states differ'],
-    ['a snapshot that lacks its last piece', {
-      isWhole: ({ pieceCount }, received) => received >= pieceCount - 1,
-    }, 'states differ'],
-    ['sessions that close by each node\'s clock', { sessionClock: ({ nowUs }) => nowUs }, 'states differ'],
-    ['an operation that is not looked up', {
-      standingInSession: (session) => (session === undefined ? 'expired' : 'new'),
-    }, 'an operation took effect twice'],
-    ['sessions that are opened again', {
-      standingInSession: (session, command) => (session === undefined ? 'new' : rules.standingInSession(session, command)),
-    }, 'an operation took effect twice'],
+    [
+      'a snapshot that lacks its last piece',
+      { isWhole: ({ pieceCount }, received) => received >= pieceCount - 1 },
+      'states differ',
+    ],
+    ["sessions that close by each node's clock", { sessionClock: ({ nowUs }) => nowUs }, 'states differ'],
+    [
+      'an operation that is not looked up',
+      { standingInSession: (session) => (session === undefined ? 'expired' : 'new') },
+      'an operation took effect twice',
+    ],
+    [
+      'sessions that are opened again',
+      {
+        standingInSession: (session, command) =>
+          session === undefined ? 'new' : rules.standingInSession(session, command),
+      },
+      'an operation took effect twice',
+    ],
     ['a read index before an entry of the term', { knowsCommitIndex: () => true }, 'read saw index'],
     ['a leader that does not ask whether it leads', { hasConfirmedLeadership: () => true }, 'read saw index'],
     ['a read before its index is applied', { hasApplied: () => true }, 'read saw index'],

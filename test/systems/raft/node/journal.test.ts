@@ -8,11 +8,16 @@ import { unchanged } from '../../../../src/consensus/log/log.ts';
 import { slot, snapshotOf } from '../../../support/raft-cluster.ts';
 
 const vote = (term: number, votedFor: number | null): JournalRecord => ({ type: 'hardState', term, votedFor });
-const append = (index: number, term: number): JournalRecord => (
-  { type: 'append', index, entry: createEntry(term, null) });
+const append = (index: number, term: number): JournalRecord => ({
+  type: 'append',
+  index,
+  entry: createEntry(term, null),
+});
 const truncate = (fromIndex: number): JournalRecord => ({ type: 'truncate', fromIndex });
-const saved = (index: number, term: number): JournalRecord => (
-  { type: 'snapshot', snapshot: snapshotOf(index, term, [slot('x', index)]) });
+const saved = (index: number, term: number): JournalRecord => ({
+  type: 'snapshot',
+  snapshot: snapshotOf(index, term, [slot('x', index)]),
+});
 const torn: Damaged = { type: 'damaged', synced: false };
 const corrupt: Damaged = { type: 'damaged', synced: true };
 
@@ -68,20 +73,22 @@ test('recovery does not count as a change of the log', () => {
 
 test('every prefix of a journal can be recovered, and each record changes the state by one step', () => {
   const lengths = fc.array(fc.integer({ min: -5, max: 5 }), { maxLength: 30 });
-  fc.assert(fc.property(lengths, (moves) => {
-    const records: JournalRecord[] = [];
-    const lasts: number[] = [0];
-    let last = 0;
-    for (const [i, move] of moves.entries()) {
-      if (move > 0) records.push(append(++last, i));
-      else if (move === 0) records.push(vote(i, null));
-      else if (last + move >= 0) records.push(truncate((last += move) + 1));
-      if (records.length === lasts.length) lasts.push(last);
-    }
-    for (let length = 0; length <= records.length; length++) {
-      expect(termsOf(records.slice(0, length))).toHaveLength(lasts[length] ?? -1);
-    }
-  }));
+  fc.assert(
+    fc.property(lengths, (moves) => {
+      const records: JournalRecord[] = [];
+      const lasts: number[] = [0];
+      let last = 0;
+      for (const [i, move] of moves.entries()) {
+        if (move > 0) records.push(append(++last, i));
+        else if (move === 0) records.push(vote(i, null));
+        else if (last + move >= 0) records.push(truncate((last += move) + 1));
+        if (records.length === lasts.length) lasts.push(last);
+      }
+      for (let length = 0; length <= records.length; length++) {
+        expect(termsOf(records.slice(0, length))).toHaveLength(lasts[length] ?? -1);
+      }
+    }),
+  );
 });
 
 test('a snapshot whose last entry is in the log does not change the log, because a later record trims it', () => {
@@ -89,12 +96,14 @@ test('a snapshot whose last entry is in the log does not change the log, because
   expect(recover(records)).toMatchObject({ snapshot: { index: 2 }, log: { baseIndex: 0, lastIndex: 3 } });
 });
 
-test.each([['ends before', [append(1, 1)]], ['holds another entry there', [append(1, 1), append(2, 1), append(3, 1)]]])(
-  'of a log that %s nothing remains', (_, log) => {
-    const recovered = recover([vote(3, 1), ...log, saved(2, 3), append(3, 3)]);
-    expect(recovered).toMatchObject({ snapshot: { index: 2 } });
-    expect(recovered.ok && recovered.log).toMatchObject({ baseIndex: 2, baseTerm: 3, lastIndex: 3 });
-  });
+test.each([
+  ['ends before', [append(1, 1)]],
+  ['holds another entry there', [append(1, 1), append(2, 1), append(3, 1)]],
+])('of a log that %s nothing remains', (_, log) => {
+  const recovered = recover([vote(3, 1), ...log, saved(2, 3), append(3, 3)]);
+  expect(recovered).toMatchObject({ snapshot: { index: 2 } });
+  expect(recovered.ok && recovered.log).toMatchObject({ baseIndex: 2, baseTerm: 3, lastIndex: 3 });
+});
 
 test('a checkpoint contains the whole state, and no other record does', () => {
   const { snapshot } = saved(2, 1) as JournalRecord & { readonly type: 'snapshot' };
@@ -102,15 +111,21 @@ test('a checkpoint contains the whole state, and no other record does', () => {
   const checkpoint: JournalRecord = { type: 'checkpoint', term: 4, votedFor: 3, snapshot, entries };
   const log = { baseIndex: 2, lastIndex: 3 };
   expect(recover([checkpoint])).toMatchObject({ currentTerm: 4, votedFor: 3, snapshot, log });
-  expect([vote(1, 1), append(1, 1), truncate(1), saved(1, 1), checkpoint].map(supersedes))
-    .toEqual([false, false, false, false, true]);
+  expect([vote(1, 1), append(1, 1), truncate(1), saved(1, 1), checkpoint].map(supersedes)).toEqual([
+    false,
+    false,
+    false,
+    false,
+    true,
+  ]);
 });
 
 type Move = { readonly type: 'append' | 'truncate' | 'vote' | 'compact'; readonly much: number };
 
-const moves = fc.array(fc.record<Move>({
-  type: fc.constantFrom('append', 'append', 'truncate', 'vote', 'compact'), much: fc.nat(4),
-}), { maxLength: 25 });
+const moves = fc.array(
+  fc.record<Move>({ type: fc.constantFrom('append', 'append', 'truncate', 'vote', 'compact'), much: fc.nat(4) }),
+  { maxLength: 25 },
+);
 
 /**
  * The records of a node that appends, truncates and votes, and that compacts its log with a snapshot and a
@@ -138,25 +153,29 @@ function recordsOf(made: readonly Move[]): JournalRecord[] {
 }
 
 test('all records together give the same state as the last checkpoint and the records after it', () => {
-  fc.assert(fc.property(moves, (made) => {
-    const records = recordsOf(made);
-    for (let length = 0; length <= records.length; length++) {
-      const written = records.slice(0, length);
-      const last = Math.max(0, written.findLastIndex(supersedes));
-      expect(recover(written.slice(last))).toEqual(recover(written));
-    }
-  }));
+  fc.assert(
+    fc.property(moves, (made) => {
+      const records = recordsOf(made);
+      for (let length = 0; length <= records.length; length++) {
+        const written = records.slice(0, length);
+        const last = Math.max(0, written.findLastIndex(supersedes));
+        expect(recover(written.slice(last))).toEqual(recover(written));
+      }
+    }),
+  );
 });
 
 test('if a crash prevents the checkpoint, the state trimmed by its snapshot equals the checkpoint', () => {
-  fc.assert(fc.property(moves, (made) => {
-    const records = recordsOf(made);
-    for (const [i, record] of records.entries()) {
-      if (record.type !== 'checkpoint') continue;
-      const before = recover(records.slice(0, i));
-      assert(before.ok, 'recovered');
-      before.log.compactTo(record.snapshot.index, record.snapshot.term);
-      expect(before).toEqual(recover([record]));
-    }
-  }));
+  fc.assert(
+    fc.property(moves, (made) => {
+      const records = recordsOf(made);
+      for (const [i, record] of records.entries()) {
+        if (record.type !== 'checkpoint') continue;
+        const before = recover(records.slice(0, i));
+        assert(before.ok, 'recovered');
+        before.log.compactTo(record.snapshot.index, record.snapshot.term);
+        expect(before).toEqual(recover([record]));
+      }
+    }),
+  );
 });

@@ -49,13 +49,11 @@ describe('under a random schedule', () => {
     ['isLogUpToDate', { ...rules, isLogUpToDate: () => true }],
     ['isNewVote', { ...rules, isNewVote: () => true }],
     ['quorum', { ...rules, quorum: (voters) => Math.ceil(voters / 2) }],
-    ['hasMatchingPrev', {
-      ...rules, hasMatchingPrev: (log, request) => request.prevLogIndex <= log.lastIndex,
-    }],
-    ['findConflict', {
-      ...rules,
-      findConflict: (log, { prevLogIndex }) => (prevLogIndex < log.lastIndex ? prevLogIndex + 1 : 0),
-    }],
+    ['hasMatchingPrev', { ...rules, hasMatchingPrev: (log, request) => request.prevLogIndex <= log.lastIndex }],
+    [
+      'findConflict',
+      { ...rules, findConflict: (log, { prevLogIndex }) => (prevLogIndex < log.lastIndex ? prevLogIndex + 1 : 0) },
+    ],
     ['matchIndexOnSuccess', { ...rules, matchIndexOnSuccess: (progress) => progress.nextIndex - 1 }],
     ['ownMatchIndex', { ...rules, ownMatchIndex: (state) => state.log.lastIndex }],
   ];

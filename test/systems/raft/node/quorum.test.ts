@@ -11,7 +11,9 @@ import { leader } from '../../../support/raft-node.ts';
 const some = fc.uniqueArray(fc.integer({ min: 1, max: 7 }), { maxLength: 7 });
 const voters = fc.uniqueArray(fc.integer({ min: 1, max: 7 }), { minLength: 1, maxLength: 7 });
 const configuration: fc.Arbitrary<Configuration> = fc.record({
-  voters, oldVoters: fc.option(voters, { nil: null }), learners: some,
+  voters,
+  oldVoters: fc.option(voters, { nil: null }),
+  learners: some,
 });
 
 /** Whether the nodes are more than half of each set. */
@@ -22,33 +24,43 @@ function hasMajorities({ voters: now, oldVoters }: Configuration, nodes: readonl
 }
 
 test('a quorum is a majority of each set of voters, and other nodes do not count', () => {
-  fc.assert(fc.property(configuration, some, (held, nodes) => {
-    expect(isQuorum(rules, adopted(rules, 0, held), nodes)).toBe(hasMajorities(held, nodes));
-  }));
+  fc.assert(
+    fc.property(configuration, some, (held, nodes) => {
+      expect(isQuorum(rules, adopted(rules, 0, held), nodes)).toBe(hasMajorities(held, nodes));
+    }),
+  );
 });
 
 test('any two quorums of a configuration share a voter, and so do a quorum of a joint configuration and one of either set', () => {
-  fc.assert(fc.property(configuration, some, some, (held, nodes, others) => {
-    const { voters: now, oldVoters } = held;
-    for (const set of [now, oldVoters ?? now]) {
-      const simple = { voters: set, oldVoters: null, learners: [] };
-      if (!hasMajorities(held, nodes) || !hasMajorities(simple, others)) continue;
-      expect(nodes.some((node) => set.includes(node) && others.includes(node))).toBe(true);
-    }
-  }));
+  fc.assert(
+    fc.property(configuration, some, some, (held, nodes, others) => {
+      const { voters: now, oldVoters } = held;
+      for (const set of [now, oldVoters ?? now]) {
+        const simple = { voters: set, oldVoters: null, learners: [] };
+        if (!hasMajorities(held, nodes) || !hasMajorities(simple, others)) continue;
+        expect(nodes.some((node) => set.includes(node) && others.includes(node))).toBe(true);
+      }
+    }),
+  );
 });
 
 test('the number reached by a quorum is the highest one that all nodes of some quorum have reached', () => {
   const numbers = fc.array(fc.nat(9), { minLength: 7, maxLength: 7 });
-  fc.assert(fc.property(configuration, numbers, fc.nat(9), fc.nat(9), (held, reached, own, above) => {
-    const state = stateOf(held);
-    const at = (node: number): number => (node === 1 ? own : reached[node - 1] ?? 0);
-    const possible = Array.from({ length: 10 }, (_, i) => 9 - i)
-      .find((number) => hasMajorities(held, [1, 2, 3, 4, 5, 6, 7].filter((node) => at(node) >= number)));
-    for (const follower of state.progress) follower.round = at(follower.id);
-    const found = quorumReached(rules, state, 'round', own, above);
-    expect(found > above ? found : 0).toBe(possible !== undefined && possible > above ? possible : 0);
-  }));
+  fc.assert(
+    fc.property(configuration, numbers, fc.nat(9), fc.nat(9), (held, reached, own, above) => {
+      const state = stateOf(held);
+      const at = (node: number): number => (node === 1 ? own : (reached[node - 1] ?? 0));
+      const possible = Array.from({ length: 10 }, (_, i) => 9 - i).find((number) =>
+        hasMajorities(
+          held,
+          [1, 2, 3, 4, 5, 6, 7].filter((node) => at(node) >= number),
+        ),
+      );
+      for (const follower of state.progress) follower.round = at(follower.id);
+      const found = quorumReached(rules, state, 'round', own, above);
+      expect(found > above ? found : 0).toBe(possible !== undefined && possible > above ? possible : 0);
+    }),
+  );
 });
 
 /** The state of node 1 as a leader that has all other nodes as followers. */

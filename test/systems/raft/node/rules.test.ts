@@ -4,10 +4,19 @@ import { present } from '../../../../src/base/assert.ts';
 import { Log } from '../../../../src/consensus/log/log.ts';
 import { rules } from '../../../../src/systems/raft/node/rules.ts';
 import type { Progress } from '../../../../src/systems/raft/node/state.ts';
-import { appendEntries, deepFreeze, entries, leader, matched, mismatched, requestVote } from '../../../support/raft-node.ts';
+import {
+  appendEntries,
+  deepFreeze,
+  entries,
+  leader,
+  matched,
+  mismatched,
+  requestVote,
+} from '../../../support/raft-node.ts';
 
 /** Terms never decrease along a log. */
-const logTerms = fc.array(fc.integer({ min: 1, max: 4 }), { maxLength: 8 })
+const logTerms = fc
+  .array(fc.integer({ min: 1, max: 4 }), { maxLength: 8 })
   .map((terms) => terms.sort((one, other) => one - other));
 
 function logOf(terms: readonly number[]): Log {
@@ -22,7 +31,14 @@ function candidacy(terms: readonly number[]): ReturnType<typeof requestVote> {
 
 function progress(fields: Partial<Progress> = {}): Progress {
   return {
-    id: 2, nextIndex: 1, matchIndex: 0, mode: 'replicate', probing: false, heardUs: 0, round: 0, transmission: null,
+    id: 2,
+    nextIndex: 1,
+    matchIndex: 0,
+    mode: 'replicate',
+    probing: false,
+    heardUs: 0,
+    round: 0,
+    transmission: null,
     ...fields,
   };
 }
@@ -38,19 +54,23 @@ describe('quorum', () => {
 
 describe('isLogUpToDate', () => {
   test('is a total preorder: of two logs, at least one is up to date for the other, and both only if their last entries agree', () => {
-    fc.assert(fc.property(logTerms, logTerms, (one, other) => {
-      const forward = rules.isLogUpToDate(candidacy(one), logOf(other));
-      const backward = rules.isLogUpToDate(candidacy(other), logOf(one));
-      expect(forward || backward).toBe(true);
-      const endAlike = one.length === other.length && one.at(-1) === other.at(-1);
-      expect(forward && backward).toBe(endAlike);
-    }));
+    fc.assert(
+      fc.property(logTerms, logTerms, (one, other) => {
+        const forward = rules.isLogUpToDate(candidacy(one), logOf(other));
+        const backward = rules.isLogUpToDate(candidacy(other), logOf(one));
+        expect(forward || backward).toBe(true);
+        const endAlike = one.length === other.length && one.at(-1) === other.at(-1);
+        expect(forward && backward).toBe(endAlike);
+      }),
+    );
   });
 
   test('a log is up to date for each of its prefixes', () => {
-    fc.assert(fc.property(logTerms, fc.nat(8), (terms, length) => {
-      expect(rules.isLogUpToDate(candidacy(terms), logOf(terms.slice(0, length)))).toBe(true);
-    }));
+    fc.assert(
+      fc.property(logTerms, fc.nat(8), (terms, length) => {
+        expect(rules.isLogUpToDate(candidacy(terms), logOf(terms.slice(0, length)))).toBe(true);
+      }),
+    );
   });
 });
 
@@ -67,24 +87,26 @@ describe('prevLogIndexFor', () => {
 
 describe('findConflict and entriesToAppend', () => {
   test('make the log agree with the request up to its last entry, and remove no matching entry', () => {
-    fc.assert(fc.property(logTerms, logTerms, fc.nat(8), (held, sent, position) => {
-      const prevLogIndex = Math.min(position, sent.length, held.length);
-      const log = logOf([...sent.slice(0, prevLogIndex), ...held.slice(prevLogIndex)]);
-      const before = log.slice(1, log.lastIndex);
-      const news = entries(sent.slice(prevLogIndex), prevLogIndex + 1);
-      const request = appendEntries({ prevLogIndex, entries: news });
+    fc.assert(
+      fc.property(logTerms, logTerms, fc.nat(8), (held, sent, position) => {
+        const prevLogIndex = Math.min(position, sent.length, held.length);
+        const log = logOf([...sent.slice(0, prevLogIndex), ...held.slice(prevLogIndex)]);
+        const before = log.slice(1, log.lastIndex);
+        const news = entries(sent.slice(prevLogIndex), prevLogIndex + 1);
+        const request = appendEntries({ prevLogIndex, entries: news });
 
-      const conflict = rules.findConflict(log, request);
-      const added = rules.entriesToAppend(log, request, conflict);
-      if (conflict !== 0) log.truncateFrom(conflict);
-      for (const entry of added) log.append(entry);
+        const conflict = rules.findConflict(log, request);
+        const added = rules.entriesToAppend(log, request, conflict);
+        if (conflict !== 0) log.truncateFrom(conflict);
+        for (const entry of added) log.append(entry);
 
-      expect(log.slice(prevLogIndex + 1, request.entries.length)).toEqual(request.entries);
-      const agreed = before.findIndex((entry, i) => i < sent.length && entry.term !== sent[i]);
-      const kept = agreed === -1 ? before : before.slice(0, agreed);
-      expect(log.slice(1, kept.length)).toEqual(kept);
-      expect(log.lastIndex).toBe(agreed === -1 ? Math.max(before.length, sent.length) : sent.length);
-    }));
+        expect(log.slice(prevLogIndex + 1, request.entries.length)).toEqual(request.entries);
+        const agreed = before.findIndex((entry, i) => i < sent.length && entry.term !== sent[i]);
+        const kept = agreed === -1 ? before : before.slice(0, agreed);
+        expect(log.slice(1, kept.length)).toEqual(kept);
+        expect(log.lastIndex).toBe(agreed === -1 ? Math.max(before.length, sent.length) : sent.length);
+      }),
+    );
   });
 
   test('if the log ends at prevLogIndex, the entries of the request are used without copying', () => {
@@ -95,35 +117,39 @@ describe('findConflict and entriesToAppend', () => {
 
 describe('conflictHint and nextIndexOnRejection', () => {
   test('go back in each step until the logs match, and never further', () => {
-    fc.assert(fc.property(logTerms, logTerms, (leaderTerms, followerTerms) => {
-      const leader = logOf(leaderTerms);
-      const follower = logOf(followerTerms);
-      const state = progress({ mode: 'probe', nextIndex: leader.lastIndex + 1 });
-      for (;;) {
-        const prevLogIndex = state.nextIndex - 1;
-        const request = appendEntries({ prevLogIndex, prevLogTerm: leader.termAt(prevLogIndex) });
-        if (rules.hasMatchingPrev(follower, request)) break;
-        const { conflictIndex, conflictTerm } = rules.conflictHint(follower, prevLogIndex);
-        const reply = mismatched(9, prevLogIndex, conflictIndex, conflictTerm);
-        expect(rules.isStaleRejection(state, reply)).toBe(false);
-        const nextIndex = rules.nextIndexOnRejection(state, leader, reply);
-        expect(nextIndex).toBeLessThan(state.nextIndex);
-        expect(nextIndex).toBeGreaterThan(0);
-        state.nextIndex = nextIndex;
-      }
-    }));
+    fc.assert(
+      fc.property(logTerms, logTerms, (leaderTerms, followerTerms) => {
+        const leader = logOf(leaderTerms);
+        const follower = logOf(followerTerms);
+        const state = progress({ mode: 'probe', nextIndex: leader.lastIndex + 1 });
+        for (;;) {
+          const prevLogIndex = state.nextIndex - 1;
+          const request = appendEntries({ prevLogIndex, prevLogTerm: leader.termAt(prevLogIndex) });
+          if (rules.hasMatchingPrev(follower, request)) break;
+          const { conflictIndex, conflictTerm } = rules.conflictHint(follower, prevLogIndex);
+          const reply = mismatched(9, prevLogIndex, conflictIndex, conflictTerm);
+          expect(rules.isStaleRejection(state, reply)).toBe(false);
+          const nextIndex = rules.nextIndexOnRejection(state, leader, reply);
+          expect(nextIndex).toBeLessThan(state.nextIndex);
+          expect(nextIndex).toBeGreaterThan(0);
+          state.nextIndex = nextIndex;
+        }
+      }),
+    );
   });
 });
 
 describe('agreedIndex', () => {
   test('is the highest number that a quorum has reached, if it is above the bound', () => {
     const indexes = fc.array(fc.nat(6), { minLength: 1, maxLength: 9 });
-    fc.assert(fc.property(indexes, fc.nat(6), (matchIndexes, above) => {
-      const quorum = rules.quorum(matchIndexes.length);
-      const sorted = matchIndexes.toSorted((one, other) => other - one);
-      const agreed = present(sorted[quorum - 1], 'a quorum is no larger than all');
-      expect(rules.agreedIndex(matchIndexes, quorum, above)).toBe(agreed > above ? agreed : 0);
-    }));
+    fc.assert(
+      fc.property(indexes, fc.nat(6), (matchIndexes, above) => {
+        const quorum = rules.quorum(matchIndexes.length);
+        const sorted = matchIndexes.toSorted((one, other) => other - one);
+        const agreed = present(sorted[quorum - 1], 'a quorum is no larger than all');
+        expect(rules.agreedIndex(matchIndexes, quorum, above)).toBe(agreed > above ? agreed : 0);
+      }),
+    );
   });
 });
 

@@ -15,14 +15,18 @@ type Step =
 const step: fc.Arbitrary<Step & { readonly afterUs: number }> = fc.oneof(
   fc.record({ type: fc.constantFrom('open' as const, 'expire' as const), afterUs: fc.nat(90) }),
   fc.record({
-    type: fc.constant('ask' as const), afterUs: fc.nat(90), session: fc.integer({ min: 1, max: 6 }),
-    sequence: fc.integer({ min: 1, max: 4 }), unanswered: fc.integer({ min: 1, max: 4 }),
+    type: fc.constant('ask' as const),
+    afterUs: fc.nat(90),
+    session: fc.integer({ min: 1, max: 6 }),
+    sequence: fc.integer({ min: 1, max: 4 }),
+    unanswered: fc.integer({ min: 1, max: 4 }),
   }),
 );
 
 /** Plays the steps on a table and on a plain map. */
 function play(steps: readonly (Step & { readonly afterUs: number })[]): {
-  readonly sessions: Sessions; readonly model: ReadonlyMap<number, SessionPiece>;
+  readonly sessions: Sessions;
+  readonly model: ReadonlyMap<number, SessionPiece>;
 } {
   const sessions = new Sessions();
   const model = new Map<number, SessionPiece>();
@@ -66,27 +70,31 @@ function asked(piece: SessionPiece, each: Ask, index: number, timeUs: number): S
 }
 
 test('the table behaves like a map, and its pieces are in the order of the last activity', () => {
-  fc.assert(fc.property(fc.array(step, { maxLength: 30 }), (steps) => {
-    const { sessions, model } = play(steps);
-    const pieces = sessions.pieces();
-    const bySession = (one: SessionPiece, other: SessionPiece): number => one.session - other.session;
-    expect(pieces.toSorted(bySession)).toEqual([...model.values()].toSorted(bySession));
-    const times = pieces.map(({ lastActiveUs }) => lastActiveUs);
-    expect(times).toEqual(times.toSorted((one, other) => one - other));
-  }));
+  fc.assert(
+    fc.property(fc.array(step, { maxLength: 30 }), (steps) => {
+      const { sessions, model } = play(steps);
+      const pieces = sessions.pieces();
+      const bySession = (one: SessionPiece, other: SessionPiece): number => one.session - other.session;
+      expect(pieces.toSorted(bySession)).toEqual([...model.values()].toSorted(bySession));
+      const times = pieces.map(({ lastActiveUs }) => lastActiveUs);
+      expect(times).toEqual(times.toSorted((one, other) => one - other));
+    }),
+  );
 });
 
 test('a table restored from its pieces has the same hash, and later closes the same sessions', () => {
-  fc.assert(fc.property(fc.array(step, { maxLength: 30 }), fc.nat(300), (steps, laterUs) => {
-    const { sessions } = play(steps);
-    const restored = new Sessions();
-    for (const piece of sessions.pieces()) restored.restore(piece);
-    expect(restored.pieces()).toEqual(sessions.pieces());
-    expect(restored.hash).toBe(sessions.hash);
-    for (const table of [sessions, restored]) table.expire(90 * 30 + laterUs, isExpired);
-    expect(restored.pieces()).toEqual(sessions.pieces());
-    expect(restored.hash).toBe(sessions.hash);
-  }));
+  fc.assert(
+    fc.property(fc.array(step, { maxLength: 30 }), fc.nat(300), (steps, laterUs) => {
+      const { sessions } = play(steps);
+      const restored = new Sessions();
+      for (const piece of sessions.pieces()) restored.restore(piece);
+      expect(restored.pieces()).toEqual(sessions.pieces());
+      expect(restored.hash).toBe(sessions.hash);
+      for (const table of [sessions, restored]) table.expire(90 * 30 + laterUs, isExpired);
+      expect(restored.pieces()).toEqual(sessions.pieces());
+      expect(restored.hash).toBe(sessions.hash);
+    }),
+  );
 });
 
 test('different tables have different hashes, and an empty table has the hash 0', () => {
@@ -100,11 +108,21 @@ test('different tables have different hashes, and an empty table has the hash 0'
   const hashes = [
     hashOf(() => undefined),
     hashOf((sessions) => sessions.create(2, 10)),
-    hashOf((sessions) => { ask(sessions, { type: 'ask', session: 1, sequence: 2, unanswered: 1 }, 3, 10); }),
-    hashOf((sessions) => { ask(sessions, { type: 'ask', session: 1, sequence: 2, unanswered: 1 }, 4, 10); }),
-    hashOf((sessions) => { ask(sessions, { type: 'ask', session: 1, sequence: 1, unanswered: 1 }, 3, 11); }),
-    hashOf((sessions) => { ask(sessions, { type: 'ask', session: 1, sequence: 1, unanswered: 2 }, 3, 10); }),
-    hashOf((sessions) => { sessions.clear(); }),
+    hashOf((sessions) => {
+      ask(sessions, { type: 'ask', session: 1, sequence: 2, unanswered: 1 }, 3, 10);
+    }),
+    hashOf((sessions) => {
+      ask(sessions, { type: 'ask', session: 1, sequence: 2, unanswered: 1 }, 4, 10);
+    }),
+    hashOf((sessions) => {
+      ask(sessions, { type: 'ask', session: 1, sequence: 1, unanswered: 1 }, 3, 11);
+    }),
+    hashOf((sessions) => {
+      ask(sessions, { type: 'ask', session: 1, sequence: 1, unanswered: 2 }, 3, 10);
+    }),
+    hashOf((sessions) => {
+      sessions.clear();
+    }),
   ];
   expect(new Set(hashes).size).toBe(hashes.length);
   expect(hashes.at(-1)).toBe(0);

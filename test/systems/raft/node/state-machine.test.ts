@@ -16,7 +16,7 @@ const machine = (): StateMachine => new StateMachine(rules, settings);
 const step = fc.tuple(fc.option(command, { nil: null }), fc.nat(40));
 const log = fc.array(step, { maxLength: 40 }).map((steps) => {
   let timeUs = 0;
-  return steps.map(([each, afterUs]) => createEntry(1, each, timeUs += afterUs));
+  return steps.map(([each, afterUs]) => createEntry(1, each, (timeUs += afterUs)));
 });
 
 function applyAll(to: StateMachine, entries: readonly Entry[], first = 1): readonly Applied[] {
@@ -28,51 +28,59 @@ function apply(to: StateMachine, index: number, each: Command | null, timeUs = 0
 }
 
 test('equal logs give equal states and equal answers', () => {
-  fc.assert(fc.property(log, (entries) => {
-    const [one, other] = [machine(), machine()];
-    expect(applyAll(one, entries)).toEqual(applyAll(other, structuredClone(entries)));
-    expect(one.stateHash).toBe(other.stateHash);
-    expect(one.pieces()).toEqual(other.pieces());
-  }));
+  fc.assert(
+    fc.property(log, (entries) => {
+      const [one, other] = [machine(), machine()];
+      expect(applyAll(one, entries)).toEqual(applyAll(other, structuredClone(entries)));
+      expect(one.stateHash).toBe(other.stateHash);
+      expect(one.pieces()).toEqual(other.pieces());
+    }),
+  );
 });
 
 test('a machine restored from pieces at any index behaves like the original', () => {
-  fc.assert(fc.property(log, fc.nat(40), (entries, at) => {
-    const [one, restored] = [machine(), machine()];
-    applyAll(one, entries.slice(0, at));
-    applyAll(restored, entries.slice(0, 3));
-    restored.restore(structuredClone(one.pieces()));
-    expect(restored.stateHash).toBe(one.stateHash);
-    expect(restored.pieces()).toEqual(one.pieces());
-    const rest = entries.slice(at);
-    expect(applyAll(restored, rest, at + 1)).toEqual(applyAll(one, rest, at + 1));
-    expect(restored.stateHash).toBe(one.stateHash);
-    expect(restored.pieces()).toEqual(one.pieces());
-  }));
+  fc.assert(
+    fc.property(log, fc.nat(40), (entries, at) => {
+      const [one, restored] = [machine(), machine()];
+      applyAll(one, entries.slice(0, at));
+      applyAll(restored, entries.slice(0, 3));
+      restored.restore(structuredClone(one.pieces()));
+      expect(restored.stateHash).toBe(one.stateHash);
+      expect(restored.pieces()).toEqual(one.pieces());
+      const rest = entries.slice(at);
+      expect(applyAll(restored, rest, at + 1)).toEqual(applyAll(one, rest, at + 1));
+      expect(restored.stateHash).toBe(one.stateHash);
+      expect(restored.pieces()).toEqual(one.pieces());
+    }),
+  );
 });
 
 test('a repeated or refused entry changes nothing that clients can read', () => {
-  fc.assert(fc.property(log, (entries) => {
-    const one = machine();
-    for (const [i, entry] of entries.entries()) {
-      const slots = one.pieces().filter(({ type }) => type === 'slot');
-      const applied = one.apply(i + 1, entry, entry.timeUs);
-      if (applied.type !== 'done') expect(one.pieces().filter(({ type }) => type === 'slot')).toEqual(slots);
-    }
-  }));
+  fc.assert(
+    fc.property(log, (entries) => {
+      const one = machine();
+      for (const [i, entry] of entries.entries()) {
+        const slots = one.pieces().filter(({ type }) => type === 'slot');
+        const applied = one.apply(i + 1, entry, entry.timeUs);
+        if (applied.type !== 'done') expect(one.pieces().filter(({ type }) => type === 'slot')).toEqual(slots);
+      }
+    }),
+  );
 });
 
 test('an operation of a session takes effect once, wherever the log repeats it', () => {
-  fc.assert(fc.property(fc.array(fc.integer({ min: 1, max: 4 }), { maxLength: 20 }), (sequences) => {
-    const one = machine();
-    apply(one, 1, { type: 'openSession' });
-    for (const [i, sequence] of sequences.entries()) {
-      const operation = { type: 'append', key: 'x', value: `${sequence}` } as const;
-      apply(one, i + 2, { type: 'inSession', session: 1, sequence, unanswered: 1, operation });
-    }
-    const firsts = sequences.filter((sequence, i) => sequences.indexOf(sequence) === i);
-    expect(one.read('x')).toBe(firsts.length === 0 ? null : firsts.join(''));
-  }));
+  fc.assert(
+    fc.property(fc.array(fc.integer({ min: 1, max: 4 }), { maxLength: 20 }), (sequences) => {
+      const one = machine();
+      apply(one, 1, { type: 'openSession' });
+      for (const [i, sequence] of sequences.entries()) {
+        const operation = { type: 'append', key: 'x', value: `${sequence}` } as const;
+        apply(one, i + 2, { type: 'inSession', session: 1, sequence, unanswered: 1, operation });
+      }
+      const firsts = sequences.filter((sequence, i) => sequences.indexOf(sequence) === i);
+      expect(one.read('x')).toBe(firsts.length === 0 ? null : firsts.join(''));
+    }),
+  );
 });
 
 test.each<[string, Command | null]>([

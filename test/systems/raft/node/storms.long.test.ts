@@ -8,6 +8,9 @@ import { storm } from '../../../support/storm.ts';
 
 const seeds = Array.from({ length: 400 }, (_, i) => i + 101);
 
-test.each([['storm', storm], ['fullStorm', fullStorm]])('%s: no seed shows a violation', (_, play) => {
+test.each([
+  ['storm', storm],
+  ['fullStorm', fullStorm],
+])('%s: no seed shows a violation', (_, play) => {
   for (const seed of seeds) expect(play(rules, seed).violation, `seed ${seed}`).toBeNull();
 });

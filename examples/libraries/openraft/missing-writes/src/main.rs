@@ -33,14 +33,24 @@ impl RaftNetworkFactory<TypeConfig> for Network {
 }
 impl RaftNetwork<TypeConfig> for Network {
     async fn vote(&mut self, request: VoteRequest<u64>, _: RPCOption) -> Answer<VoteResponse<u64>> {
-        if self.0 == 2 { Ok(VoteResponse::new(request.vote, None, true)) } else { lost() }
+        if self.0 == 2 {
+            Ok(VoteResponse::new(request.vote, None, true))
+        } else {
+            lost()
+        }
     }
-    async fn append_entries(&mut self, mut request: AppendEntriesRequest<TypeConfig>, _: RPCOption) -> Answer<AppendEntriesResponse<u64>> {
+    async fn append_entries(
+        &mut self,
+        mut request: AppendEntriesRequest<TypeConfig>,
+        _: RPCOption,
+    ) -> Answer<AppendEntriesResponse<u64>> {
         if !REACHES[self.0 as usize - 2].load(SeqCst) {
             sleep(Duration::from_millis(10)).await;
             return lost();
         }
-        if self.0 == 2 { return Ok(AppendEntriesResponse::Success); }
+        if self.0 == 2 {
+            return Ok(AppendEntriesResponse::Success);
+        }
         let node_3 = NODE_3.get().expect("it runs");
         if request.entries.len() < 2 || !IS_SLOW.load(SeqCst) {
             return Ok(node_3.append_entries(request).await.expect("it runs"));
@@ -52,13 +62,23 @@ impl RaftNetwork<TypeConfig> for Network {
         sleep(Duration::from_millis(300)).await;
         Ok(AppendEntriesResponse::PartialSuccess(Some(sent)))
     }
-    async fn install_snapshot(&mut self, _: InstallSnapshotRequest<TypeConfig>, _: RPCOption) -> Answer<InstallSnapshotResponse<u64>, RaftError<u64, InstallSnapshotError>> {
+    async fn install_snapshot(
+        &mut self,
+        _: InstallSnapshotRequest<TypeConfig>,
+        _: RPCOption,
+    ) -> Answer<InstallSnapshotResponse<u64>, RaftError<u64, InstallSnapshotError>> {
         lost()
     }
 }
 
 async fn start(id: u64) -> (Raft<TypeConfig>, Arc<MemStore>) {
-    let config = Config { heartbeat_interval: 500, election_timeout_min: 1000, election_timeout_max: 2000, enable_elect: false, ..Default::default() };
+    let config = Config {
+        heartbeat_interval: 500,
+        election_timeout_min: 1000,
+        election_timeout_max: 2000,
+        enable_elect: false,
+        ..Default::default()
+    };
     let store = MemStore::new_async().await;
     let (log, machine) = Adaptor::new(store.clone());
     (Raft::new(id, Arc::new(config.validate().unwrap()), Network(0), log, machine).await.unwrap(), store)
@@ -76,10 +96,14 @@ async fn main() {
     // The entries 2 to 9 are written while the others can't be reached. Then node 3 gets the first of them, and node 2 all.
     REACHES.iter().for_each(|reaches| reaches.store(false, SeqCst));
     IS_SLOW.store(true, SeqCst);
-    let writes: Vec<_> = (2..10).map(|i| {
-        let node_1 = node_1.clone();
-        tokio::spawn(async move { node_1.client_write(ClientRequest::make_request(&format!("write {i}"), 0)).await })
-    }).collect();
+    let writes: Vec<_> = (2..10)
+        .map(|i| {
+            let node_1 = node_1.clone();
+            tokio::spawn(
+                async move { node_1.client_write(ClientRequest::make_request(&format!("write {i}"), 0)).await },
+            )
+        })
+        .collect();
     for reaches in REACHES.iter().rev() {
         sleep(Duration::from_millis(100)).await;
         reaches.store(true, SeqCst);
@@ -90,7 +114,12 @@ async fn main() {
 
     // Node 2 becomes leader, and node 1 compacts its log.
     let last = node_1.metrics().borrow().last_applied;
-    let heartbeat = AppendEntriesRequest { vote: Vote::new_committed(2, 2), prev_log_id: last, entries: vec![], leader_commit: last };
+    let heartbeat = AppendEntriesRequest {
+        vote: Vote::new_committed(2, 2),
+        prev_log_id: last,
+        entries: vec![],
+        leader_commit: last,
+    };
     node_1.append_entries(heartbeat).await.unwrap();
     node_1.trigger().snapshot().await.unwrap();
     node_1.wait(None).metrics(|metrics| metrics.snapshot == last, "has a snapshot").await.unwrap();

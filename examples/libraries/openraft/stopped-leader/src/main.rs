@@ -29,16 +29,34 @@ impl RaftNetworkFactory<TypeConfig> for Network {
 }
 impl RaftNetwork<TypeConfig> for Network {
     async fn vote(&mut self, request: VoteRequest<u64>, _: RPCOption) -> Answer<VoteResponse<u64>> {
-        if self.0 == 2 { Ok(VoteResponse::new(request.vote, None, true)) } else { lost() }
+        if self.0 == 2 {
+            Ok(VoteResponse::new(request.vote, None, true))
+        } else {
+            lost()
+        }
     }
-    async fn append_entries(&mut self, _: AppendEntriesRequest<TypeConfig>, _: RPCOption) -> Answer<AppendEntriesResponse<u64>> {
-        if self.0 == 2 { return Ok(AppendEntriesResponse::Success); }
+    async fn append_entries(
+        &mut self,
+        _: AppendEntriesRequest<TypeConfig>,
+        _: RPCOption,
+    ) -> Answer<AppendEntriesResponse<u64>> {
+        if self.0 == 2 {
+            return Ok(AppendEntriesResponse::Success);
+        }
         // Node 3 is hard to reach. Later it answers that it has started an election.
         let campaigns = CAMPAIGNS.load(SeqCst);
         sleep(Duration::from_millis(40)).await;
-        if campaigns { Ok(AppendEntriesResponse::HigherVote(Vote::new(100, 3))) } else { lost() }
+        if campaigns {
+            Ok(AppendEntriesResponse::HigherVote(Vote::new(100, 3)))
+        } else {
+            lost()
+        }
     }
-    async fn install_snapshot(&mut self, _: InstallSnapshotRequest<TypeConfig>, _: RPCOption) -> Answer<InstallSnapshotResponse<u64>, RaftError<u64, InstallSnapshotError>> {
+    async fn install_snapshot(
+        &mut self,
+        _: InstallSnapshotRequest<TypeConfig>,
+        _: RPCOption,
+    ) -> Answer<InstallSnapshotResponse<u64>, RaftError<u64, InstallSnapshotError>> {
         sleep(Duration::from_millis(40)).await;
         lost()
     }
@@ -46,7 +64,8 @@ impl RaftNetwork<TypeConfig> for Network {
 
 #[tokio::main]
 async fn main() {
-    let config = Config { max_in_snapshot_log_to_keep: 0, snapshot_policy: SnapshotPolicy::Never, ..Default::default() };
+    let config =
+        Config { max_in_snapshot_log_to_keep: 0, snapshot_policy: SnapshotPolicy::Never, ..Default::default() };
     let store = MemStore::new_async().await;
     let (log, machine) = Adaptor::new(store.clone());
     let raft = Raft::new(1, Arc::new(config.validate().unwrap()), Network(0), log, machine).await.unwrap();

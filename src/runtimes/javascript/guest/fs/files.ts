@@ -6,7 +6,12 @@ import { takeInput } from '../standard-input.ts';
 import { fileError } from './errors.ts';
 
 const NULL_DEVICE = -1;
-const DEVICES: { readonly [path: string]: number } = { '/dev/stdin': 0, '/dev/stdout': 1, '/dev/stderr': 2, '/dev/null': NULL_DEVICE };
+const DEVICES: { readonly [path: string]: number } = {
+  '/dev/stdin': 0,
+  '/dev/stdout': 1,
+  '/dev/stderr': 2,
+  '/dev/null': NULL_DEVICE,
+};
 
 const FLAGS: { readonly [flags: string]: OpenFlags } = {
   'r': { read: true, write: false },
@@ -18,9 +23,20 @@ const FLAGS: { readonly [flags: string]: OpenFlags } = {
 };
 
 export const constants = {
-  F_OK: 0, X_OK: 1, W_OK: 2, R_OK: 4, COPYFILE_EXCL: 1,
-  O_RDONLY: 0, O_WRONLY: 1, O_RDWR: 2, O_CREAT: 64, O_EXCL: 128, O_TRUNC: 512, O_APPEND: 1024,
-  O_SYNC: 1052672, O_DSYNC: 4096,
+  F_OK: 0,
+  X_OK: 1,
+  W_OK: 2,
+  R_OK: 4,
+  COPYFILE_EXCL: 1,
+  O_RDONLY: 0,
+  O_WRONLY: 1,
+  O_RDWR: 2,
+  O_CREAT: 64,
+  O_EXCL: 128,
+  O_TRUNC: 512,
+  O_APPEND: 1024,
+  O_SYNC: 1052672,
+  O_DSYNC: 4096,
 };
 
 export function pathOf(path: unknown): string {
@@ -36,13 +52,19 @@ export function flagsOf(flags: string | number): OpenFlags {
   if (typeof flags === 'number') {
     const has = (bit: number): boolean => (flags & bit) !== 0;
     return {
-      read: !has(constants.O_WRONLY), write: has(constants.O_WRONLY | constants.O_RDWR),
+      read: !has(constants.O_WRONLY),
+      write: has(constants.O_WRONLY | constants.O_RDWR),
       create: has(constants.O_CREAT),
-      exclusive: has(constants.O_EXCL), truncate: has(constants.O_TRUNC), append: has(constants.O_APPEND),
+      exclusive: has(constants.O_EXCL),
+      truncate: has(constants.O_TRUNC),
+      append: has(constants.O_APPEND),
     };
   }
   const found = FLAGS[flags.replace(/[xs]/g, '')];
-  if (found === undefined) throw Object.assign(new TypeError(`The argument 'flags' is invalid. Received '${flags}'`), { code: 'ERR_INVALID_ARG_VALUE' });
+  if (found === undefined)
+    throw Object.assign(new TypeError(`The argument 'flags' is invalid. Received '${flags}'`), {
+      code: 'ERR_INVALID_ARG_VALUE',
+    });
   return flags.includes('x') ? { ...found, exclusive: true } : found;
 }
 
@@ -86,14 +108,16 @@ let rest = new Uint8Array();
 let attempts = 0;
 /** A program that asks again after each error would never end. */
 const MOST_ATTEMPTS = 1000;
-const ADVICE = 'a virtual machine runs nothing else while a program reads its input synchronously: use process.stdin or readline';
+const ADVICE =
+  'a virtual machine runs nothing else while a program reads its input synchronously: use process.stdin or readline';
 
 /** Input that has not arrived can't be awaited here. Node.js reports the same error for a pipe that is empty. */
 function readInput(target: Uint8Array): number {
   if (rest.length === 0) {
     const { chunks, isOver } = takeInput();
     if (chunks.length === 0 && !isOver) {
-      if (++attempts > MOST_ATTEMPTS) throw Object.assign(new Error(ADVICE), { code: 'ERR_FEATURE_UNAVAILABLE_ON_PLATFORM' });
+      if (++attempts > MOST_ATTEMPTS)
+        throw Object.assign(new Error(ADVICE), { code: 'ERR_FEATURE_UNAVAILABLE_ON_PLATFORM' });
       const error = fileError('EAGAIN', 'read');
       error.message += ` (${ADVICE})`;
       throw error;

@@ -14,8 +14,13 @@ type Done = (error: unknown, ...results: unknown[]) => void;
 
 function doneIn(given: unknown[]): Done {
   const done = given.pop();
-  if (typeof done === 'function') return (...results) => { Reflect.apply(done, undefined, results); };
-  throw Object.assign(new TypeError(`The "cb" argument must be of type function. Received ${String(done)}`), { code: 'ERR_INVALID_ARG_TYPE' });
+  if (typeof done === 'function')
+    return (...results) => {
+      Reflect.apply(done, undefined, results);
+    };
+  throw Object.assign(new TypeError(`The "cb" argument must be of type function. Received ${String(done)}`), {
+    code: 'ERR_INVALID_ARG_TYPE',
+  });
 }
 
 /** Adds the callback to a function. The operation happens at once, and its callback runs soon. */
@@ -24,9 +29,13 @@ function withCallback(operation: AnyFunction, more: (given: unknown[]) => unknow
     const done = doneIn(given);
     try {
       const result: unknown = Reflect.apply(operation, undefined, given);
-      addCompleted(() => { done(null, ...(result === undefined ? [] : [result]), ...more(given)); });
+      addCompleted(() => {
+        done(null, ...(result === undefined ? [] : [result]), ...more(given));
+      });
     } catch (error) {
-      addCompleted(() => { done(error); });
+      addCompleted(() => {
+        done(error);
+      });
     }
   };
 }
@@ -49,28 +58,48 @@ export function fsModule(): object {
 
 function makeModule(): object {
   const entries = Object.entries(operations);
-  const fsyncSync = (): void => { host.syncAndWait(); };
-  const fsync = (_descriptor: number, done: Done): void => { whenSynchronized(() => { done(null); }); };
+  const fsyncSync = (): void => {
+    host.syncAndWait();
+  };
+  const fsync = (_descriptor: number, done: Done): void => {
+    whenSynchronized(() => {
+      done(null);
+    });
+  };
   Object.assign(fsync, { [customPromisify]: synchronize });
   const readThis = (_: unknown[]): unknown[] => [_[1]];
-  const pairs = (name: string, operation: AnyFunction): object => Object.assign(withCallback(operation, readThis), {
-    [customPromisify]: (...given: unknown[]) => new Promise((resolve, reject) => {
-      withCallback(operation, readThis)(...given, (error: unknown, count: unknown, buffer: unknown) => {
-         
-        if (error === null) resolve({ [name]: count, buffer });
-        // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors -- It is an error of the operation.
-        else reject(error);
-      });
-    }),
-  });
+  const pairs = (name: string, operation: AnyFunction): object =>
+    Object.assign(withCallback(operation, readThis), {
+      [customPromisify]: (...given: unknown[]) =>
+        new Promise((resolve, reject) => {
+          withCallback(operation, readThis)(...given, (error: unknown, count: unknown, buffer: unknown) => {
+            if (error === null) resolve({ [name]: count, buffer });
+            // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors -- It is an error of the operation.
+            else reject(error);
+          });
+        }),
+    });
   return {
     ...unavailable('fs'),
     ...Object.fromEntries(entries.map(([name, operation]) => [`${name}Sync`, operation])),
     ...Object.fromEntries(entries.map(([name, operation]) => [name, withCallback(operation)])),
     existsSync: exists,
-    exists: (path: unknown, done: (isThere: boolean) => void) => { addCompleted(() => { done(exists(path)); }); },
-    fsyncSync, fdatasyncSync: fsyncSync, fsync, fdatasync: fsync,
-    readSync: read, writeSync: write, read: pairs('bytesRead', read), write: pairs('bytesWritten', write),
-    ...makeStreams(), constants, ...constants, promises: fsPromises(),
+    exists: (path: unknown, done: (isThere: boolean) => void) => {
+      addCompleted(() => {
+        done(exists(path));
+      });
+    },
+    fsyncSync,
+    fdatasyncSync: fsyncSync,
+    fsync,
+    fdatasync: fsync,
+    readSync: read,
+    writeSync: write,
+    read: pairs('bytesRead', read),
+    write: pairs('bytesWritten', write),
+    ...makeStreams(),
+    constants,
+    ...constants,
+    promises: fsPromises(),
   };
 }

@@ -20,7 +20,8 @@ type Given = Options | BufferEncoding | null | undefined;
 type Data = string | ArrayBufferView;
 type PathOrDescriptor = string | number;
 
-const optionsOf = (given: Given | number): Options => (typeof given === 'string' ? { encoding: given } : typeof given === 'number' ? {} : given ?? {});
+const optionsOf = (given: Given | number): Options =>
+  typeof given === 'string' ? { encoding: given } : typeof given === 'number' ? {} : (given ?? {});
 
 function toBytes(data: Data, encoding?: BufferEncoding | null): Uint8Array {
   return ArrayBuffer.isView(data) ? bytesOf(data) : buffer().Buffer.from(data, encoding ?? 'utf8');
@@ -49,13 +50,27 @@ class Stats {
     this.ino = inode;
   }
 
-  isFile(): boolean { return this.#type === 'file'; }
-  isDirectory(): boolean { return this.#type === 'folder'; }
-  isSymbolicLink(): boolean { return false; }
-  isFIFO(): boolean { return false; }
-  isSocket(): boolean { return false; }
-  isBlockDevice(): boolean { return false; }
-  isCharacterDevice(): boolean { return false; }
+  isFile(): boolean {
+    return this.#type === 'file';
+  }
+  isDirectory(): boolean {
+    return this.#type === 'folder';
+  }
+  isSymbolicLink(): boolean {
+    return false;
+  }
+  isFIFO(): boolean {
+    return false;
+  }
+  isSocket(): boolean {
+    return false;
+  }
+  isBlockDevice(): boolean {
+    return false;
+  }
+  isCharacterDevice(): boolean {
+    return false;
+  }
 }
 
 function withFile<T>(file: PathOrDescriptor, flags: string, body: (descriptor: number) => T): T {
@@ -85,7 +100,9 @@ function readFile(file: PathOrDescriptor, given?: Given): Buffer | string {
 
 function writeFile(file: PathOrDescriptor, data: Data, given?: Given): void {
   const { encoding, flag = 'w', flush = false } = optionsOf(given);
-  withFile(file, flag, (descriptor) => { files.write(descriptor, toBytes(data, encoding), null); });
+  withFile(file, flag, (descriptor) => {
+    files.write(descriptor, toBytes(data, encoding), null);
+  });
   if (flush) host.syncAndWait();
 }
 
@@ -94,7 +111,10 @@ function mkdir(path: unknown, given?: Options | number): string | undefined {
     files.makeFolder(path);
     return undefined;
   }
-  const parts = files.pathOf(path).split('/').filter((part) => part !== '');
+  const parts = files
+    .pathOf(path)
+    .split('/')
+    .filter((part) => part !== '');
   let first: string | undefined;
   for (let i = 1; i <= parts.length; i++) {
     const folder = `/${parts.slice(0, i).join('/')}`;
@@ -112,7 +132,10 @@ function rm(path: unknown, { recursive = false, force = false }: Options = {}): 
   const full = files.pathOf(path);
   try {
     const { type } = files.stat(full, 'rm');
-    if (type === 'folder' && !recursive) throw Object.assign(new Error(`Path is a directory: rm returned EISDIR (is a directory) ${full}`), { code: 'ERR_FS_EISDIR' });
+    if (type === 'folder' && !recursive)
+      throw Object.assign(new Error(`Path is a directory: rm returned EISDIR (is a directory) ${full}`), {
+        code: 'ERR_FS_EISDIR',
+      });
     if (type === 'folder') for (const name of files.list(full)) rm(paths().join(full, name), { recursive });
     files.remove(full, type);
   } catch (error) {
@@ -123,15 +146,21 @@ function rm(path: unknown, { recursive = false, force = false }: Options = {}): 
 function readdir(path: unknown, given?: Given): unknown[] {
   const { withFileTypes = false, recursive = false } = optionsOf(given);
   const root = files.pathOf(path);
-  const found = (folder: string): { name: string; parentPath: string; stats: Stats }[] => files.list(folder).flatMap((name) => {
-    const full = paths().join(folder, name);
-    const entry = { name, parentPath: folder, stats: new Stats(files.stat(full)) };
-    return recursive && entry.stats.isDirectory() ? [entry, ...found(full)] : [entry];
-  });
+  const found = (folder: string): { name: string; parentPath: string; stats: Stats }[] =>
+    files.list(folder).flatMap((name) => {
+      const full = paths().join(folder, name);
+      const entry = { name, parentPath: folder, stats: new Stats(files.stat(full)) };
+      return recursive && entry.stats.isDirectory() ? [entry, ...found(full)] : [entry];
+    });
   if (!withFileTypes && !recursive) return files.list(root);
-  if (!withFileTypes) return found(root).map(({ name, parentPath }) => paths().relative(root, paths().join(parentPath, name)));
+  if (!withFileTypes)
+    return found(root).map(({ name, parentPath }) => paths().relative(root, paths().join(parentPath, name)));
   return found(root).map(({ name, parentPath, stats }) => ({
-    name, parentPath, path: parentPath, isFile: () => stats.isFile(), isDirectory: () => stats.isDirectory(),
+    name,
+    parentPath,
+    path: parentPath,
+    isFile: () => stats.isFile(),
+    isDirectory: () => stats.isDirectory(),
     isSymbolicLink: () => false,
   }));
 }
@@ -146,7 +175,9 @@ function stat(path: unknown, options: Options = {}): Stats | undefined {
 }
 
 function mkdtemp(prefix: string): string {
-  const letters = Array.from({ length: 6 }, () => String.fromCharCode(97 + Math.floor((host.random() / 2 ** 32) * 26))).join('');
+  const letters = Array.from({ length: 6 }, () =>
+    String.fromCharCode(97 + Math.floor((host.random() / 2 ** 32) * 26)),
+  ).join('');
   mkdir(`${prefix}${letters}`, { recursive: true });
   return `${prefix}${letters}`;
 }
@@ -157,44 +188,89 @@ function ignore(path: unknown): void {
 }
 
 export const operations = {
-  access: (path: unknown) => { files.stat(path, 'access'); },
-  appendFile: (file: PathOrDescriptor, data: Data, given?: Given) => { writeFile(file, data, { flag: 'a', ...optionsOf(given) }); },
-  chmod: ignore, chown: ignore, utimes: ignore, fchmod: ignore, futimes: ignore,
-  close: (descriptor: number) => { files.close(descriptor); },
-  copyFile: (from: string, to: string, mode = 0) => { writeFile(to, readFile(from), { flag: mode === 1 ? 'wx' : 'w' }); },
+  access: (path: unknown) => {
+    files.stat(path, 'access');
+  },
+  appendFile: (file: PathOrDescriptor, data: Data, given?: Given) => {
+    writeFile(file, data, { flag: 'a', ...optionsOf(given) });
+  },
+  chmod: ignore,
+  chown: ignore,
+  utimes: ignore,
+  fchmod: ignore,
+  futimes: ignore,
+  close: (descriptor: number) => {
+    files.close(descriptor);
+  },
+  copyFile: (from: string, to: string, mode = 0) => {
+    writeFile(to, readFile(from), { flag: mode === 1 ? 'wx' : 'w' });
+  },
   fstat: (descriptor: number) => new Stats(files.statOf(descriptor)),
-  ftruncate: (descriptor: number, size = 0) => { files.truncate(descriptor, size); },
-  link: (from: string) => { throw fileError('EPERM', 'link', from); },
-  lstat: stat, mkdir, mkdtemp,
+  ftruncate: (descriptor: number, size = 0) => {
+    files.truncate(descriptor, size);
+  },
+  link: (from: string) => {
+    throw fileError('EPERM', 'link', from);
+  },
+  lstat: stat,
+  mkdir,
+  mkdtemp,
   open: (path: unknown, flags?: string | number) => files.open(path, flags),
-  readFile, readdir,
-  readlink: (path: string) => { throw fileError('EINVAL', 'readlink', path); },
+  readFile,
+  readdir,
+  readlink: (path: string) => {
+    throw fileError('EINVAL', 'readlink', path);
+  },
   realpath: (path: unknown) => {
     files.stat(path, 'realpath');
     return files.pathOf(path);
   },
-  rename: (from: unknown, to: unknown) => { files.rename(from, to); },
+  rename: (from: unknown, to: unknown) => {
+    files.rename(from, to);
+  },
   rm,
-  rmdir: (path: unknown, options?: Options) => { if (options?.recursive === true) rm(path, options); else files.remove(path, 'folder'); },
+  rmdir: (path: unknown, options?: Options) => {
+    if (options?.recursive === true) rm(path, options);
+    else files.remove(path, 'folder');
+  },
   stat,
-  symlink: (target: string, path: string) => { throw fileError('EPERM', 'symlink', target, path); },
-  truncate: (path: PathOrDescriptor, size = 0) => { withFile(path, 'r+', (descriptor) => { files.truncate(descriptor, size); }); },
-  unlink: (path: unknown) => { files.remove(path, 'file'); },
+  symlink: (target: string, path: string) => {
+    throw fileError('EPERM', 'symlink', target, path);
+  },
+  truncate: (path: PathOrDescriptor, size = 0) => {
+    withFile(path, 'r+', (descriptor) => {
+      files.truncate(descriptor, size);
+    });
+  },
+  unlink: (path: unknown) => {
+    files.remove(path, 'file');
+  },
   writeFile,
 };
 
 /** `(buffer, offset, length, position)`, or `(buffer, { offset, length, position })`. */
-export function read(descriptor: number, target: ArrayBufferView, offset?: unknown, length?: number | null, position?: unknown): number {
+export function read(
+  descriptor: number,
+  target: ArrayBufferView,
+  offset?: unknown,
+  length?: number | null,
+  position?: unknown,
+): number {
   const { from, size, at } = rangeOf(target, offset, length, position);
   return files.read(descriptor, bytesOf(target).subarray(from, from + size), at);
 }
 
 /** The same, or `(text, position, encoding)`. Returns the number of bytes. */
 export function write(
-  descriptor: number, data: Data, offset?: unknown, length?: number | BufferEncoding | null, position?: unknown,
+  descriptor: number,
+  data: Data,
+  offset?: unknown,
+  length?: number | BufferEncoding | null,
+  position?: unknown,
 ): number {
   const isText = typeof data === 'string';
-  const { from, size, at } = isText ? { from: 0, size: Infinity, at: positionOf(offset) }
+  const { from, size, at } = isText
+    ? { from: 0, size: Infinity, at: positionOf(offset) }
     : rangeOf(data, offset, typeof length === 'string' ? null : length, position);
   const bytes = toBytes(data, typeof length === 'string' ? length : null).subarray(from, from + size);
   files.write(descriptor, bytes, at);

@@ -12,16 +12,22 @@ export function soon<T>(operation: () => T): Promise<T> {
   return new Promise((resolve, reject) => {
     try {
       const value = operation();
-      addCompleted(() => { resolve(value); });
+      addCompleted(() => {
+        resolve(value);
+      });
     } catch (error) {
       // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors -- It is an error of the operation.
-      addCompleted(() => { reject(error); });
+      addCompleted(() => {
+        reject(error);
+      });
     }
   });
 }
 
-const promised = (operation: AnyFunction) => (...given: unknown[]): Promise<unknown> =>
-  soon((): unknown => Reflect.apply(operation, undefined, given));
+const promised =
+  (operation: AnyFunction) =>
+  (...given: unknown[]): Promise<unknown> =>
+    soon((): unknown => Reflect.apply(operation, undefined, given));
 
 class FileHandle {
   readonly fd: number;
@@ -30,24 +36,49 @@ class FileHandle {
     this.fd = fd;
   }
 
-  close(): Promise<void> { return soon(() => { operations.close(this.fd); }); }
-  stat(): Promise<unknown> { return soon(() => operations.fstat(this.fd)); }
-  truncate(size?: number): Promise<void> { return soon(() => { operations.ftruncate(this.fd, size); }); }
-  sync(): Promise<void> { return synchronize(); }
-  datasync(): Promise<void> { return synchronize(); }
-  chmod(): Promise<void> { return Promise.resolve(); }
-  utimes(): Promise<void> { return Promise.resolve(); }
-  readFile(options?: BufferEncoding): Promise<unknown> { return soon(() => operations.readFile(this.fd, options)); }
-
-  writeFile(data: string, options?: BufferEncoding): Promise<void> {
-    return soon(() => { operations.writeFile(this.fd, data, options); });
+  close(): Promise<void> {
+    return soon(() => {
+      operations.close(this.fd);
+    });
+  }
+  stat(): Promise<unknown> {
+    return soon(() => operations.fstat(this.fd));
+  }
+  truncate(size?: number): Promise<void> {
+    return soon(() => {
+      operations.ftruncate(this.fd, size);
+    });
+  }
+  sync(): Promise<void> {
+    return synchronize();
+  }
+  datasync(): Promise<void> {
+    return synchronize();
+  }
+  chmod(): Promise<void> {
+    return Promise.resolve();
+  }
+  utimes(): Promise<void> {
+    return Promise.resolve();
+  }
+  readFile(options?: BufferEncoding): Promise<unknown> {
+    return soon(() => operations.readFile(this.fd, options));
   }
 
-  appendFile(data: string, options?: BufferEncoding): Promise<void> { return this.writeFile(data, options); }
+  writeFile(data: string, options?: BufferEncoding): Promise<void> {
+    return soon(() => {
+      operations.writeFile(this.fd, data, options);
+    });
+  }
+
+  appendFile(data: string, options?: BufferEncoding): Promise<void> {
+    return this.writeFile(data, options);
+  }
 
   read(target?: unknown, offset?: unknown, length?: number, position?: unknown): Promise<unknown> {
     return soon(() => {
-      if (ArrayBuffer.isView(target)) return { bytesRead: read(this.fd, target, offset, length, position), buffer: target };
+      if (ArrayBuffer.isView(target))
+        return { bytesRead: read(this.fd, target, offset, length, position), buffer: target };
       const given = typeof target === 'object' && target !== null && 'buffer' in target ? target.buffer : undefined;
       const bytes = ArrayBuffer.isView(given) ? given : buffer().Buffer.alloc(16384);
       return { bytesRead: read(this.fd, bytes, target), buffer: bytes };
@@ -58,7 +89,9 @@ class FileHandle {
     return soon(() => ({ bytesWritten: write(this.fd, data, offset, length, position), buffer: data }));
   }
 
-  [Symbol.asyncDispose](): Promise<void> { return this.close(); }
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
 }
 
 let made: object | null = null;

@@ -12,12 +12,17 @@ export function whenSynchronized(done: () => void): void {
       state.pending--;
       callback();
     };
-    if (isReturned) turn(() => { runCallback(proceed); });
+    if (isReturned)
+      turn(() => {
+        runCallback(proceed);
+      });
     else addTick(proceed);
   });
   isReturned = true;
 }
 
 export function synchronize(): Promise<void> {
-  return new Promise((resolve) => { whenSynchronized(resolve); });
+  return new Promise((resolve) => {
+    whenSynchronized(resolve);
+  });
 }

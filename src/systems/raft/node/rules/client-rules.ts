@@ -155,6 +155,8 @@ export const clientRules = {
    * term. diss. §3.10.
    */
   mayTakeOver(state: State, request: TimeoutNow): boolean {
-    return request.term === state.currentTerm && state.role !== 'leader' && isVoter(state.adopted.configuration, state.id);
+    return (
+      request.term === state.currentTerm && state.role !== 'leader' && isVoter(state.adopted.configuration, state.id)
+    );
   },
 };

@@ -102,7 +102,10 @@ export const electionRules = {
     if (state.settings.leaseReads && protectionRules.hearsLeader(state)) return false;
     if (isVoter(state.adopted.configuration, state.id)) return true;
     const { configurations, commitIndex } = state;
-    const committed = Math.max(0, configurations.findLastIndex(({ index }) => index <= commitIndex));
+    const committed = Math.max(
+      0,
+      configurations.findLastIndex(({ index }) => index <= commitIndex),
+    );
     return configurations.slice(committed).some(({ configuration }) => isVoter(configuration, state.id));
   },
 

@@ -50,8 +50,10 @@ export const membershipRules = {
       case 'addLearner':
         if (voters.includes(change.node)) return 'already-a-voter';
         return learners.includes(change.node) ? 'already-a-learner' : null;
-      case 'promoteLearner': return learners.includes(change.node) ? null : 'not-a-learner';
-      case 'addVoter': return voters.includes(change.node) ? 'already-a-voter' : null;
+      case 'promoteLearner':
+        return learners.includes(change.node) ? null : 'not-a-learner';
+      case 'addVoter':
+        return voters.includes(change.node) ? 'already-a-voter' : null;
       case 'removeNode':
         if (voters.includes(change.node)) return voters.length === 1 ? 'would-leave-no-voter' : null;
         return learners.includes(change.node) ? null : 'not-a-member';
@@ -68,10 +70,13 @@ export const membershipRules = {
    */
   changed({ voters, learners }: Configuration, change: Change): Configuration {
     switch (change.type) {
-      case 'addLearner': return simple(voters, [...learners, change.node]);
+      case 'addLearner':
+        return simple(voters, [...learners, change.node]);
       case 'promoteLearner':
-      case 'addVoter': return simple([...voters, change.node], without(learners, change.node));
-      case 'removeNode': return simple(without(voters, change.node), without(learners, change.node));
+      case 'addVoter':
+        return simple([...voters, change.node], without(learners, change.node));
+      case 'removeNode':
+        return simple(without(voters, change.node), without(learners, change.node));
       case 'changeVoters': {
         const learning = learners.filter((node) => !change.voters.includes(node));
         return { voters: ascending([...new Set(change.voters)]), oldVoters: voters, learners: learning };

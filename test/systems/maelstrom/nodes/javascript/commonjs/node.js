@@ -46,18 +46,21 @@ node.on('init', (body, reply) => {
   reply({ type: 'init_ok' });
 });
 
-readline.createInterface({ input: process.stdin }).on('line', (line) => {
-  const { src, body } = JSON.parse(line);
-  if (body.in_reply_to !== undefined) {
-    const callback = callbacks.get(body.in_reply_to);
-    callbacks.delete(body.in_reply_to);
-    if (callback) callback(body);
-    return;
-  }
-  const reply = (answer) => node.send(src, { ...answer, in_reply_to: body.msg_id });
-  const handler = handlers[body.type];
-  if (handler) handler(body, reply, src);
-  else reply({ type: 'error', code: 10, text: `no handler for ${body.type}` });
-}).on('close', () => process.exit(0));
+readline
+  .createInterface({ input: process.stdin })
+  .on('line', (line) => {
+    const { src, body } = JSON.parse(line);
+    if (body.in_reply_to !== undefined) {
+      const callback = callbacks.get(body.in_reply_to);
+      callbacks.delete(body.in_reply_to);
+      if (callback) callback(body);
+      return;
+    }
+    const reply = (answer) => node.send(src, { ...answer, in_reply_to: body.msg_id });
+    const handler = handlers[body.type];
+    if (handler) handler(body, reply, src);
+    else reply({ type: 'error', code: 10, text: `no handler for ${body.type}` });
+  })
+  .on('close', () => process.exit(0));
 
 module.exports = node;

@@ -38,7 +38,8 @@ node.on('merge', (body) => {
 });
 
 function replicate() {
-  for (const other of node.others()) node.send(other, { type: 'merge', added: added.parts, subtracted: subtracted.parts });
+  for (const other of node.others())
+    node.send(other, { type: 'merge', added: added.parts, subtracted: subtracted.parts });
   setTimeout(replicate, 150 + Math.random() * 100);
 }
 

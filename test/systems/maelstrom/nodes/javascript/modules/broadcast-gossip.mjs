@@ -30,12 +30,14 @@ function learn(batch, from) {
 async function gossip() {
   for (;;) {
     await sleep(100);
-    await Promise.allSettled([...missing].map(async ([other, wanted]) => {
-      if (wanted.size === 0) return;
-      const batch = [...wanted];
-      await node.rpc(other, { type: 'gossip', messages: batch }, 400);
-      for (const message of batch) wanted.delete(message);
-    }));
+    await Promise.allSettled(
+      [...missing].map(async ([other, wanted]) => {
+        if (wanted.size === 0) return;
+        const batch = [...wanted];
+        await node.rpc(other, { type: 'gossip', messages: batch }, 400);
+        for (const message of batch) wanted.delete(message);
+      }),
+    );
   }
 }
 

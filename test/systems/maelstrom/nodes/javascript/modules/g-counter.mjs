@@ -24,7 +24,7 @@ async function add(delta) {
   while (own.addition !== addition) {
     const next = { total: own.total + delta, addition };
     try {
-      own = await store.compareAndSet(node.id, own, next) ? next : await store.read(node.id, nothing);
+      own = (await store.compareAndSet(node.id, own, next)) ? next : await store.read(node.id, nothing);
     } catch (error) {
       console.error(`${addition}: ${error.message}`);
     }

@@ -14,7 +14,8 @@ node.handle('send', async ({ key, msg }) => {
       // The answer to an earlier attempt may have been lost.
       const offset = log.findIndex((entry) => entry.id === id);
       if (offset !== -1) return { type: 'send_ok', offset };
-      if (await store.compareAndSet(`log ${key}`, log, [...log, { id, msg }])) return { type: 'send_ok', offset: log.length };
+      if (await store.compareAndSet(`log ${key}`, log, [...log, { id, msg }]))
+        return { type: 'send_ok', offset: log.length };
     } catch (error) {
       if (error.code !== codes.timeout) throw error;
     }
@@ -23,10 +24,12 @@ node.handle('send', async ({ key, msg }) => {
 });
 
 node.handle('poll', async ({ offsets }) => {
-  const logs = await Promise.all(Object.entries(offsets).map(async ([key, from]) => {
-    const log = await store.read(`log ${key}`, []);
-    return [key, log.slice(from, from + 10).map(({ msg }, place) => [from + place, msg])];
-  }));
+  const logs = await Promise.all(
+    Object.entries(offsets).map(async ([key, from]) => {
+      const log = await store.read(`log ${key}`, []);
+      return [key, log.slice(from, from + 10).map(({ msg }, place) => [from + place, msg])];
+    }),
+  );
   return { type: 'poll_ok', msgs: Object.fromEntries(logs) };
 });
 

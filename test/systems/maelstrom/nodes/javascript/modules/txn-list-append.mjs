@@ -19,7 +19,7 @@ node.handle('txn', async ({ txn }) => {
     const lists = await store.read('lists', {});
     const { next, result } = apply(lists, txn);
     const isRead = txn.every(([type]) => type === 'r');
-    if (isRead || await store.compareAndSet('lists', lists, next)) return { type: 'txn_ok', txn: result };
+    if (isRead || (await store.compareAndSet('lists', lists, next))) return { type: 'txn_ok', txn: result };
     await sleep(Math.random() * 10 * attempt);
   }
   throw new RpcError(30, 'too many conflicts');

@@ -28,7 +28,13 @@ async function transact(steps) {
     }
     // The version is different for each state, so that an old state can't be mistaken for a new one.
     const next = { version: state.version + 1, registers: Object.fromEntries(registers) };
-    const answer = await ask('lin-kv', { type: 'cas', key: 'state', from: state, to: next, create_if_not_exists: true });
+    const answer = await ask('lin-kv', {
+      type: 'cas',
+      key: 'state',
+      from: state,
+      to: next,
+      create_if_not_exists: true,
+    });
     if (answer.type === 'cas_ok') return { type: 'txn_ok', txn };
     if (answer.code !== 22) return answer;
   }
@@ -53,5 +59,8 @@ stdin.setEncoding('utf8');
 stdin.on('data', (chunk) => {
   const lines = (rest + chunk).split('\n');
   rest = lines.pop();
-  lines.filter((line) => line.trim()).map((line) => JSON.parse(line)).forEach(receive);
+  lines
+    .filter((line) => line.trim())
+    .map((line) => JSON.parse(line))
+    .forEach(receive);
 });
