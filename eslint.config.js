@@ -1,4 +1,5 @@
-// The linter: strict types everywhere, the conventions' limits, and the determinism rule for everything below cli and page.
+// The linter: strict types everywhere, the conventions' limits, and the determinism rule for everything below cli and
+// page.
 
 import { builtinModules } from 'node:module';
 import js from '@eslint/js';

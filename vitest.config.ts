@@ -1,4 +1,5 @@
-// `npm test`: all tests but those named *.long.test.ts. Most tests import the sources; tests of the command line run dist/.
+// `npm test`: all tests but those named *.long.test.ts. Most tests import the sources; tests of the command line run
+// dist/.
 
 import { fileURLToPath } from 'node:url';
 import { configDefaults, defineConfig } from 'vitest/config';
@@ -15,7 +16,8 @@ export default defineConfig({
     exclude: [...configDefaults.exclude, 'test/slow/**', 'test/**/*.long.test.ts'],
     setupFiles: ['test/setup.ts'],
     testTimeout: 300_000,
-    // All test files of a worker process share its modules. Loading them anew for each file takes longer than most tests.
+    // All test files of a worker process share its modules. Loading them anew for each file takes longer than most
+    // tests.
     isolate: false,
     // Simulated runs leave much garbage. With more room for it, the tests take a tenth less time.
     execArgv: ['--max-semi-space-size=64'],

@@ -34,7 +34,8 @@ interface Spent {
 }
 
 print(
-  `profile ${profile.name}, ${trials} trials of up to ${budget / 1e6} million events; medians, and all trials (? not found)`,
+  `profile ${profile.name}, ${trials} trials of up to ${budget / 1e6} million events; ` +
+    'medians, and all trials (? not found)',
 );
 print(
   `${'mutant'.padEnd(24)}${'plain Mevents'.padStart(14)}${'guided'.padStart(9)}${'plain runs'.padStart(12)}${'guided'.padStart(9)}`,

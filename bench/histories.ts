@@ -45,12 +45,14 @@ function recorded(): void {
   const figures = recordedFiles().map(measureFile);
   print('recorded histories: median of 20, warm, parsing excluded');
   print(
-    `  ${'file'.padEnd(58)} ${'operations'.padStart(10)} ${'steps'.padStart(7)} ${'us'.padStart(8)}  with counterexample`,
+    `  ${'file'.padEnd(58)} ${'operations'.padStart(10)} ${'steps'.padStart(7)} ${'us'.padStart(8)}  ` +
+      'with counterexample',
   );
   for (const { file, operations, verdict, steps, us, explainedUs } of figures) {
     const explained = verdict === 'violation' ? `${explainedUs.toFixed(0)} us` : '';
     print(
-      `  ${file.padEnd(58)} ${String(operations).padStart(10)} ${String(steps).padStart(7)} ${us.toFixed(1).padStart(8)}  ${explained}`,
+      `  ${file.padEnd(58)} ${String(operations).padStart(10)} ${String(steps).padStart(7)} ` +
+        `${us.toFixed(1).padStart(8)}  ${explained}`,
     );
   }
   total(
@@ -89,7 +91,8 @@ function total(what: string, figures: readonly Figure[], reference: string): voi
   const steps = figures.reduce((sum, figure) => sum + figure.steps, 0);
   const sorted = figures.map((figure) => figure.us).sort((a, b) => a - b);
   print(
-    `${what}: ${figures.length} files in ${(us / 1000).toFixed(2)} ms, median ${at(sorted, sorted.length >> 1).toFixed(1)} us, ` +
+    `${what}: ${figures.length} files in ${(us / 1000).toFixed(2)} ms, ` +
+      `median ${at(sorted, sorted.length >> 1).toFixed(1)} us, ` +
       `${steps} steps${reference === '' ? '' : `   (${reference})`}`,
   );
 }
@@ -124,7 +127,8 @@ function long(): void {
     searches.reduce((sum, run) => sum + run.steps, 0),
   ];
   print(
-    `the right ones of more than ${STEPS_OF_A_SEARCH} steps, warm, the verdict alone: ${((ms * 1e6) / steps).toFixed(0)} ns a step   (Porcupine: 71 ns)`,
+    `the right ones of more than ${STEPS_OF_A_SEARCH} steps, warm, the verdict alone: ` +
+      `${((ms * 1e6) / steps).toFixed(0)} ns a step   (Porcupine: 71 ns)`,
   );
   print(`resident memory at the end: ${Math.round(process.memoryUsage().rss / 1e6)} MB`);
 }
@@ -148,7 +152,10 @@ interface Run {
 }
 
 function shown({ verdict, ms, steps }: Run): string {
-  return `${verdict.padEnd(9)} ${ms.toFixed(0).padStart(6)} ms, ${String(steps).padStart(9)} steps, ${((ms * 1e6) / steps).toFixed(0).padStart(4)} ns a step`;
+  return (
+    `${verdict.padEnd(9)} ${ms.toFixed(0).padStart(6)} ms, ${String(steps).padStart(9)} steps, ` +
+    `${((ms * 1e6) / steps).toFixed(0).padStart(4)} ns a step`
+  );
 }
 
 function measureLong(history: History<Call, Answer>): Run {

@@ -42,7 +42,8 @@ async function measure(browser: Browser, folder: string, events: number): Promis
   await page.waitForSelector('.app, .loading:not(:has-text("Replaying"))');
   const loadMs = performance.now() - startMs;
   process.stdout.write(
-    `  ${events.toLocaleString('en')} events: ${(text.length / 1e6).toFixed(2)} MB, on show after ${(loadMs / 1000).toFixed(2)} s\n`,
+    `  ${events.toLocaleString('en')} events: ` +
+      `${(text.length / 1e6).toFixed(2)} MB, on show after ${(loadMs / 1000).toFixed(2)} s\n`,
   );
   report('scrub, close up', await scrub(page, 1));
   report('scrub, through the whole run', await scrub(page, FRAMES));
@@ -62,7 +63,8 @@ interface Frames {
 
 function report(what: string, { perSecond, longestMs }: Frames): void {
   process.stdout.write(
-    `    ${what.padEnd(30)} ${perSecond.toFixed(0).padStart(3)} frames a second, the longest ${longestMs.toFixed(0)} ms\n`,
+    `    ${what.padEnd(30)} ${perSecond.toFixed(0).padStart(3)} frames a second, ` +
+      `the longest ${longestMs.toFixed(0)} ms\n`,
   );
 }
 

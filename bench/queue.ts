@@ -37,8 +37,10 @@ for (let round = 0; round < ROUNDS; round++) {
   });
   const microseconds = ({ seconds }: { readonly seconds: number }): string => ((1e6 * seconds) / SEEDS).toFixed(0);
   process.stdout.write(
-    `a seed of the default profile takes ${microseconds(run)} us to run; its result is ${(bytes / SEEDS).toFixed(0)} bytes, ` +
-      `${microseconds(packed)} us to pack, ${microseconds(unpacked)} us to unpack and check, ${microseconds(folded)} us to fold (digest ${folded.result.slice(0, 8)})\n`,
+    `a seed of the default profile takes ${microseconds(run)} us to run; ` +
+      `its result is ${(bytes / SEEDS).toFixed(0)} bytes, ` +
+      (`${microseconds(packed)} us to pack, ${microseconds(unpacked)} us to unpack and check, ` +
+        `${microseconds(folded)} us to fold (digest ${folded.result.slice(0, 8)})\n`),
   );
 }
 

@@ -144,11 +144,14 @@ function summary(): void {
   const count = (is: (row: Row) => boolean): string => `${rows.filter(is).length} of ${rows.length}`;
   print(
     `\n${rows.length} failing seeds; median size beyond calm ${median(rows.map(({ result }) => sizeOfAll(result)))}, ` +
-      `median ${median(rows.map(({ seconds }) => seconds)).toFixed(1)} s, longest ${Math.max(...rows.map(({ seconds }) => seconds)).toFixed(1)} s on ${jobs} workers`,
+      (`median ${median(rows.map(({ seconds }) => seconds)).toFixed(1)} s, ` +
+        `longest ${Math.max(...rows.map(({ seconds }) => seconds)).toFixed(1)} s on ${jobs} workers`),
   );
   print(
-    `at most 12 beyond calm: ${count(({ result }) => sizeOfAll(result) <= 12)}; replayed to the same digest: ${count((row) => row.replays)}; ` +
-      `script fails with the bug and passes without: ${count((row) => row.plays)}; came to their end: ${count(({ result }) => result.complete)}`,
+    `at most 12 beyond calm: ${count(({ result }) => sizeOfAll(result) <= 12)}; ` +
+      `replayed to the same digest: ${count((row) => row.replays)}; ` +
+      (`script fails with the bug and passes without: ${count((row) => row.plays)}; ` +
+        `came to their end: ${count(({ result }) => result.complete)}`),
   );
 }
 

@@ -75,7 +75,8 @@ function costs(all: readonly SeedResult[], runs: number): void {
   store.close();
   const cost = stored - foldOnly;
   print(
-    `${SEEDS} seeds of the default profile, committed ${BATCH} at a time: storing took ${((1e6 * cost) / SEEDS).toFixed(0)} us of processor time a seed, ` +
+    `${SEEDS} seeds of the default profile, committed ${BATCH} at a time: ` +
+      `storing took ${((1e6 * cost) / SEEDS).toFixed(0)} us of processor time a seed, ` +
       `${((100 * cost) / runs).toFixed(2)} % of what running it took`,
   );
 }
@@ -92,7 +93,8 @@ function size(all: readonly SeedResult[]): void {
   const again = new Store(store.folder, 'read');
   const read = timed(() => ({ summary: storedSummary(again.read(1, { toTell: true }), store.folder) }));
   print(
-    `${MANY.toLocaleString('en')} outcomes: ${(bytes / 1e6).toFixed(0)} MB, written in ${seconds.toFixed(0)} s, read for show in ${read.seconds.toFixed(2)} s ` +
+    `${MANY.toLocaleString('en')} outcomes: ${(bytes / 1e6).toFixed(0)} MB, written in ${seconds.toFixed(0)} s, ` +
+      `read for show in ${read.seconds.toFixed(2)} s ` +
       `(${read.summary.seeds.toLocaleString('en')} seeds, digest ${read.summary.digest})`,
   );
 }

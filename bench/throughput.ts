@@ -95,7 +95,9 @@ function secondsOf(go: () => unknown): number {
   return (performance.now() - start) / 1000;
 }
 
-/** The messages per second of etcd/raft in a bare loop. Null if Go is not installed, or its packages can't be loaded. */
+/**
+ * The messages per second of etcd/raft in a bare loop. Null if Go is not installed, or its packages can't be loaded.
+ */
 function etcdRate(): number | null {
   const { status, stdout } = spawnSync('go', ['run', '.'], { cwd: join('bench', 'etcd'), encoding: 'utf8' });
   return status === 0 ? Number(stdout) : null;
@@ -117,7 +119,8 @@ function restarts(): void {
       return `${rate(nanoseconds)} over ${seconds} virtual seconds`;
     });
     print(
-      `  ${snapshotEntries === 0 ? 'without snapshots' : `a snapshot every ${snapshotEntries} entries`}: ${figures.join(', ')}`,
+      `  ${snapshotEntries === 0 ? 'without snapshots' : `a snapshot every ${snapshotEntries} entries`}: ` +
+        `${figures.join(', ')}`,
     );
   }
 }

@@ -15,7 +15,8 @@ if (existsSync(program)) {
   process.stderr.write(
     canBuild
       ? `whitewater is not built yet; to build it, run: cd ${folder} && npm install && npm run build\n`
-      : 'whitewater is not built, because npm installed it from git without install scripts; run npm uninstall whitewater, and install it again with --ignore-scripts=false\n',
+      : 'whitewater is not built, because npm installed it from git without install scripts; ' +
+          'run npm uninstall whitewater, and install it again with --ignore-scripts=false\n',
   );
   process.exitCode = 4;
 }

@@ -1,4 +1,5 @@
-// `npm run test:slow`: tests that take many minutes, such as campaigns that are killed fifty times. Continuous integration does not run them.
+// `npm run test:slow`: tests that take many minutes, such as campaigns that are killed fifty times. Continuous
+// integration does not run them.
 
 import { defineConfig, mergeConfig } from 'vitest/config';
 import quick from '../vitest.config.ts';

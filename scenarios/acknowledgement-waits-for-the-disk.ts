@@ -48,7 +48,8 @@ export default scenario({
     world.expect('node 2 has lost the second write, but not the first', cluster.log(2), [1, 1]);
 
     world.tell(
-      'Nodes 2 and 3 are running again, without node 1. Only node 2 can win the election, because node 3 has neither write.',
+      'Nodes 2 and 3 are running again, without node 1. ' +
+        'Only node 2 can win the election, because node 3 has neither write.',
     );
     cluster.restart(2);
     cluster.heal();

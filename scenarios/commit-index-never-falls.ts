@@ -31,7 +31,8 @@ export default scenario({
     cluster.letTalk(1, 3);
 
     world.tell(
-      'A client writes twice. Both writes reach node 2, and the first one also reaches node 3. The heartbeat is still in transit.',
+      'A client writes twice. Both writes reach node 2, and the first one also reaches node 3. ' +
+        'The heartbeat is still in transit.',
     );
     client.ask(1, put('x', 'old'));
     cluster.deliverAll(withEntries);

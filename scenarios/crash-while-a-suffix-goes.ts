@@ -32,7 +32,8 @@ export default scenario({
     ]);
 
     world.tell(
-      'Node 1 sends the correct entries. Node 3 removes three entries and appends two, but crashes before it has finished.',
+      'Node 1 sends the correct entries. ' +
+        'Node 3 removes three entries and appends two, but crashes before it has finished.',
     );
     cluster.slowDisk(3, 50);
     cluster.deliver({ from: 1, to: 3, kind: 'appendEntries' });

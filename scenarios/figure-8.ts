@@ -46,7 +46,8 @@ export default scenario({
     world.expect('(c) index 2 is on a majority, but S1 has not committed it', cluster.commitIndex(1), 0);
 
     world.tell(
-      '(d) S1 crashes. S5 restarts and wins term 5 with the votes of S2, S3 and S4, because its last entry is of term 3.',
+      '(d) S1 crashes. ' +
+        'S5 restarts and wins term 5 with the votes of S2, S3 and S4, because its last entry is of term 3.',
     );
     cluster.crash(1);
     cluster.dropAll({ from: 1 });
@@ -56,7 +57,8 @@ export default scenario({
     cluster.stand(5, [2, 3, 4]);
     world.expect('(d) S5 leads term 5', cluster.leadersOf(5), [5]);
     world.tell(
-      'S5 makes all logs equal to its own. It overwrites index 2, which is correct because that entry was not committed.',
+      'S5 makes all logs equal to its own. ' +
+        'It overwrites index 2, which is correct because that entry was not committed.',
     );
     cluster.restart(1);
     cluster.heartbeat(5);
@@ -82,7 +84,8 @@ export default scenario({
     world.expect('(e) the logs', other.logs(), [[1, 2, 4], [1, 2, 4], [1, 2, 4], [1], [1, 3]]);
     world.expect('(e) S1 has committed index 3, and with it index 2', other.commitIndex(1), 3);
     world.tell(
-      'S1 crashes, and S5 starts elections. Its log ends in term 3. S2 and S3 refuse their votes, because their logs end in term 4.',
+      'S1 crashes, and S5 starts elections. Its log ends in term 3. ' +
+        'S2 and S3 refuse their votes, because their logs end in term 4.',
     );
     other.crash(1);
     other.dropAll({ from: 1 });

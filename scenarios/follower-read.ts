@@ -46,7 +46,8 @@ export default scenario({
     world.expect('the write succeeds', [write.outcome, cluster.value(3, 'x')], [null, 'old']);
 
     world.tell(
-      'Another client reads from node 3. Node 3 asks node 1 for a read index, and node 1 checks with node 2 that it still leads.',
+      'Another client reads from node 3. ' +
+        'Node 3 asks node 1 for a read index, and node 1 checks with node 2 that it still leads.',
     );
     const asked = reader.ask(3, read('x', 'follower'));
     cluster.deliver({ from: 3, to: 1, kind: 'readIndex' });

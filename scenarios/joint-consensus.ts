@@ -60,7 +60,8 @@ export default scenario({
     world.expect('it commits another write', other.outcome, null);
 
     world.tell(
-      'Node 3 learns of term 2. Its change and its write are replaced, which is correct because neither was acknowledged.',
+      'Node 3 learns of term 2. ' +
+        'Its change and its write are replaced, which is correct because neither was acknowledged.',
     );
     cluster.heartbeat(1);
     cluster.letTalk(1, 2, 3);
@@ -80,7 +81,8 @@ export default scenario({
     );
 
     world.tell(
-      'The operator asks node 1 for the change. Nodes 1 and 3 have the joint entry: two old voters, but only one new voter.',
+      'The operator asks node 1 for the change. Nodes 1 and 3 have the joint entry: ' +
+        'two old voters, but only one new voter.',
     );
     const second = cluster.propose(1, changeVoters([3, 4, 5]));
     const jointAt = cluster.lastIndex(1);
@@ -88,7 +90,8 @@ export default scenario({
     world.expect('it is not committed', cluster.commitIndex(1) < jointAt);
 
     world.tell(
-      'With node 4, there are two of each. The entry is committed, and the leader immediately appends the new configuration.',
+      'With node 4, there are two of each. ' +
+        'The entry is committed, and the leader immediately appends the new configuration.',
     );
     cluster.letTalk(1, 4);
     world.expect('the joint configuration is committed', cluster.commitIndex(1), jointAt);
@@ -100,7 +103,8 @@ export default scenario({
     world.expect('the operator has no answer yet', second.outcome, 'no answer');
 
     world.tell(
-      'From now on, two of nodes 3, 4 and 5 are enough. Node 1 is not one of them, so it steps down when the change is committed.',
+      'From now on, two of nodes 3, 4 and 5 are enough. ' +
+        'Node 1 is not one of them, so it steps down when the change is committed.',
     );
     cluster.letTalk(1, 3, 4);
     world.expect('the change succeeds', second.outcome, null);

@@ -27,7 +27,8 @@ export default scenario({
     if (late === undefined) return;
 
     world.tell(
-      'Node 2 starts an election for term 2, but does not win. Node 1 starts one for term 3 and wins with the vote of node 3.',
+      'Node 2 starts an election for term 2, but does not win. ' +
+        'Node 1 starts one for term 3 and wins with the vote of node 3.',
     );
     cluster.timeout(2);
     cluster.deliver({ from: 2, to: 1, kind: 'requestVote' });

@@ -19,7 +19,8 @@ export default scenario({
     const cluster = world.cluster({ nodes: 3, network: 'held' });
 
     world.tell(
-      'Node 1 leads and commits a write with node 2. Node 3 has no entries. Node 1 takes a snapshot and discards its log.',
+      'Node 1 leads and commits a write with node 2. Node 3 has no entries. ' +
+        'Node 1 takes a snapshot and discards its log.',
     );
     cluster.stand(1, [2]);
     cluster.propose(1, put('x', 1));
@@ -28,7 +29,8 @@ export default scenario({
     cluster.dropAll({ to: 3 });
 
     world.tell(
-      'Node 1 sends the snapshot to node 3, and the network duplicates the message. One arrives, and the copy is delayed.',
+      'Node 1 sends the snapshot to node 3, and the network duplicates the message. ' +
+        'One arrives, and the copy is delayed.',
     );
     cluster.duplicateNext(1, 3, 'installSnapshot');
     cluster.heartbeat(1);

@@ -23,7 +23,8 @@ export default scenario({
   play(world) {
     const cluster = world.cluster({ name: 'a late vote', nodes: 3, network: 'held' });
     world.tell(
-      'Node 1 starts an election for term 1, and node 2 votes for it. The vote is delayed, and node 1 starts another election for term 2.',
+      'Node 1 starts an election for term 1, and node 2 votes for it. ' +
+        'The vote is delayed, and node 1 starts another election for term 2.',
     );
     cluster.timeout(1);
     cluster.deliver({ from: 1, to: 2, kind: 'requestVote' });

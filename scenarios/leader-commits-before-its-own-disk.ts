@@ -12,7 +12,8 @@ import { put, scenario } from 'whitewater';
 export default scenario({
   name: 'leader-commits-before-its-own-disk',
   title:
-    "A leader with a slow disk commits entries that are on its followers' disks, and does not count its own disk too early",
+    "A leader with a slow disk commits entries that are on its followers' disks, " +
+    'and does not count its own disk too early',
   source: 'Raft dissertation §10.2.1',
   brokenBy: { 'leader-unsynced-self': ['commit-is-justified', 'committed-on-quorum', 'leader-completeness'] },
 
@@ -53,7 +54,8 @@ export default scenario({
     world.expect('the client has no answer yet', second.outcome, 'no answer');
 
     world.tell(
-      `Node ${next} crashes and loses the write. Then node ${mate} is isolated, and node ${lost} is connected again. Nodes ${next} and ${lost} do not have the write.`,
+      `Node ${next} crashes and loses the write. Then node ${mate} is isolated, ` +
+        `and node ${lost} is connected again. Nodes ${next} and ${lost} do not have the write.`,
     );
     cluster.crash(next, { keeps: 0 });
     cluster.restart(next);

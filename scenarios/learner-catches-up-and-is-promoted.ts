@@ -56,7 +56,8 @@ export default scenario({
     );
 
     world.tell(
-      'A client writes. Node 1 and both learners have the entry. These are three of five nodes, but only one of three voters.',
+      'A client writes. Node 1 and both learners have the entry. ' +
+        'These are three of five nodes, but only one of three voters.',
     );
     const write = cluster.propose(1, put('x', 'new'));
     cluster.letTalk(1, 4, 5);
@@ -71,7 +72,8 @@ export default scenario({
     world.expect('node 4 still believes that it is a learner', cluster.configuration(4).learners, [4, 5]);
 
     world.tell(
-      'Node 1 crashes. Node 2 needs three of four votes, so it needs node 4. Node 4 votes although it does not know that it is a voter.',
+      'Node 1 crashes. Node 2 needs three of four votes, so it needs node 4. ' +
+        'Node 4 votes although it does not know that it is a voter.',
     );
     cluster.crash(1);
     cluster.dropAll({ from: 1 });

@@ -73,7 +73,8 @@ export default scenario({
     const write = writer.ask(next, put('x', 'new'));
     cluster.until('the new leader commits a write', () => write.answer?.type === 'ok', { withinMs: 20 });
     world.tell(
-      `This is ${Math.round(cluster.nowMs - begunMs)} ms after the round started. By the clock of node 1, it is 10 % less.`,
+      `This is ${Math.round(cluster.nowMs - begunMs)} ms after the round started. ` +
+        'By the clock of node 1, it is 10 % less.',
     );
     const late = reader.ask(1, read('x', 'lease'));
     world.expect('node 1 still believes that it is the leader', cluster.role(1), 'leader');

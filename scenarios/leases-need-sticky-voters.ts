@@ -26,7 +26,8 @@ export default scenario({
     cluster.until('a write succeeds', () => first.answer?.type === 'ok', { withinMs: 100 });
 
     world.tell(
-      'The link between nodes 1 and 3 breaks. Node 3 does not hear from the leader and starts one election after another.',
+      'The link between nodes 1 and 3 breaks. ' +
+        'Node 3 does not hear from the leader and starts one election after another.',
     );
     cluster.connect([1, 2], [2, 3]);
     cluster.until('node 3 starts an election', () => cluster.role(3) === 'candidate', { withinMs: 400 });
@@ -47,7 +48,8 @@ export default scenario({
     world.expect('after two seconds node 1 still leads the same term', [cluster.leaders(), cluster.term(1)], [[1], 1]);
 
     world.tell(
-      'The link works again. Node 3 has a higher term now. Its replies tell the leader, and there is one more election.',
+      'The link works again. Node 3 has a higher term now. ' +
+        'Its replies tell the leader, and there is one more election.',
     );
     cluster.heal();
     const ofLaterTerm = (): number | undefined => cluster.leaders().find((node) => cluster.term(node) > 1);

@@ -49,7 +49,8 @@ export default scenario({
     );
 
     world.tell(
-      'S1 adds node 5. This is allowed, because it has committed an entry of its term. The new configuration D reaches only node 5.',
+      'S1 adds node 5. This is allowed, because it has committed an entry of its term. ' +
+        'The new configuration D reaches only node 5.',
     );
     cluster.propose(1, addVoter(5));
     cluster.letTalk(1, 5);
@@ -66,7 +67,8 @@ export default scenario({
     world.expect('the others do not know of D', cluster.configuration(4).voters, [1, 2, 3, 4]);
 
     world.tell(
-      'S1 is down. S2 wins term 2 with nodes 3 and 4. Before its first entry has reached another node, it is asked to remove node 1.',
+      'S1 is down. S2 wins term 2 with nodes 3 and 4. ' +
+        'Before its first entry has reached another node, it is asked to remove node 1.',
     );
     cluster.stand(2, [3, 4]);
     world.expect('S2 leads term 2', cluster.leadersOf(2), [2]);
@@ -88,7 +90,8 @@ export default scenario({
     world.expect('S1 leads term 3 with a majority of D', cluster.leadersOf(3), [1]);
 
     world.tell(
-      'S1 makes all logs equal to its own. It overwrites the entries of S2, which is correct because they were never acknowledged.',
+      'S1 makes all logs equal to its own. ' +
+        'It overwrites the entries of S2, which is correct because they were never acknowledged.',
     );
     client.ask(1, put('y', 1));
     cluster.heartbeat(1);

@@ -59,7 +59,8 @@ export default scenario({
     world.expect('a write of a client is only on S2 and node 3, which is not enough', write.outcome, 'no answer');
 
     world.tell(
-      'S2 is isolated, and S1 restarts. In its second election it gets the votes of 4 and 5. With its own vote, it has three of five.',
+      'S2 is isolated, and S1 restarts. In its second election it gets the votes of 4 and 5. ' +
+        'With its own vote, it has three of five.',
     );
     cluster.dropAll({ from: 2 });
     cluster.restart(1);

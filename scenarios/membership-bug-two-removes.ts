@@ -54,7 +54,8 @@ export default scenario({
     world.expect('a write of a client is on two of four nodes, which is not enough', write.outcome, 'no answer');
 
     world.tell(
-      'S2 is isolated, and S1 restarts. In its second election it gets the vote of node 4. With its own vote, it has two of three.',
+      'S2 is isolated, and S1 restarts. In its second election it gets the vote of node 4. ' +
+        'With its own vote, it has two of three.',
     );
     cluster.dropAll({ from: 2 });
     cluster.restart(1);

@@ -22,7 +22,8 @@ export default scenario({
     cluster.until('node 1 leads', () => cluster.leader() === 1, { withinMs: 1000 });
 
     world.tell(
-      'A client writes, and another one reads. Node 1 asks the others whether it still leads, which takes a round trip of 2 ms.',
+      'A client writes, and another one reads. ' +
+        'Node 1 asks the others whether it still leads, which takes a round trip of 2 ms.',
     );
     writer.ask(1, put('x', 'old'));
     cluster.run(10);
@@ -33,7 +34,8 @@ export default scenario({
     world.expect('the read did not add an entry to the log', cluster.lastIndex(1), 2);
 
     world.tell(
-      'A network partition separates nodes 1 and 2 from the other three. These elect a leader, which commits another write.',
+      'A network partition separates nodes 1 and 2 from the other three. ' +
+        'These elect a leader, which commits another write.',
     );
     cluster.partition([1, 2], [3, 4, 5]);
     const next = cluster.until('the majority has a leader', () => cluster.leaders().find((node) => node > 2), {

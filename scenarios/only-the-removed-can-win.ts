@@ -34,7 +34,8 @@ export default scenario({
     world.expect('S3 leads term 2', cluster.leadersOf(2), [3]);
 
     world.tell(
-      'S3 is asked to replace itself by S2. The joint configuration is committed, but S3 crashes before another node gets the new one.',
+      'S3 is asked to replace itself by S2. ' +
+        'The joint configuration is committed, but S3 crashes before another node gets the new one.',
     );
     cluster.propose(3, changeVoters([1, 2]));
     cluster.deliverAll({ from: 3, to: 2 });
@@ -61,7 +62,8 @@ export default scenario({
     );
 
     world.tell(
-      'S1 starts an election. S2 votes for it, but S3 refuses because its log is longer. So S1 has only one of the two old voters.',
+      'S1 starts an election. S2 votes for it, but S3 refuses because its log is longer. ' +
+        'So S1 has only one of the two old voters.',
     );
     cluster.stand(1, [2, 3]);
     world.expect('there is no leader', cluster.leaders(), []);

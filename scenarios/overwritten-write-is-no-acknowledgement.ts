@@ -48,7 +48,8 @@ export default scenario({
     world.expect('node 2 does not commit, because only nodes 2 and 4 have its entry', cluster.commitIndex(2), 0);
 
     world.tell(
-      'Node 3 crashes before the second write is finished, and nodes 2 and 4 crash too. Node 1 restarts and asks 3 and 5 for their votes.',
+      'Node 3 crashes before the second write is finished, and nodes 2 and 4 crash too. ' +
+        'Node 1 restarts and asks 3 and 5 for their votes.',
     );
     cluster.crash(3, { keeps: 0 });
     world.expect('node 3 still has the entry of term 2', cluster.log(3), [1, 2]);
@@ -65,7 +66,8 @@ export default scenario({
     );
 
     world.tell(
-      'All nodes restart and get the log of node 1. The entry of term 3 is lost, which is correct because it was not committed.',
+      'All nodes restart and get the log of node 1. ' +
+        'The entry of term 3 is lost, which is correct because it was not committed.',
     );
     for (const node of [2, 4]) cluster.restart(node);
     cluster.heartbeat(1);

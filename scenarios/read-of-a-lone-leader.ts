@@ -4,9 +4,9 @@
  *   node 1   leads, starts a round of heartbeats for a read, and removes node 2
  *   node 2   crashes before it replies
  *
- * A leader usually counts the replies to a round when one of them arrives. Here none ever does, but the leader has become
- * a majority by itself. So it must also count when its voters change. Otherwise this read and all later ones would wait
- * for ever (dissertation §6.4, §4.1).
+ * A leader usually counts the replies to a round when one of them arrives. Here none ever does, but the leader has
+ * become a majority by itself. So it must also count when its voters change. Otherwise this read and all later ones
+ * would wait for ever (dissertation §6.4, §4.1).
  */
 import { put, read, removeNode, scenario } from 'whitewater';
 

@@ -59,7 +59,8 @@ export default scenario({
     world.expect('the write took effect after all', cluster.value(2, 'x'), 1);
 
     world.tell(
-      'Node 1 receives no more messages. When its election timer fires, it starts no election, because it is not a voter.',
+      'Node 1 receives no more messages. ' +
+        'When its election timer fires, it starts no election, because it is not a voter.',
     );
     cluster.timeout(1);
     world.expect('it is a follower of term 1', [cluster.role(1), cluster.term(1)], ['follower', 1]);

@@ -60,7 +60,8 @@ export default scenario({
     world.expect('the log has no new entry', cluster.lastIndex(1), 4);
 
     world.tell(
-      'Node 3 has received nothing so far. Node 1 takes a snapshot, discards its log, and sends the snapshot to node 3.',
+      'Node 3 has received nothing so far. ' +
+        'Node 1 takes a snapshot, discards its log, and sends the snapshot to node 3.',
     );
     cluster.propose(1, takeSnapshot());
     cluster.dropAll();

@@ -17,7 +17,8 @@ import { put, scenario, takeSnapshot } from 'whitewater';
 export default scenario({
   name: 'snapshot-in-chunks',
   title:
-    'A snapshot arrives although its chunks are lost, duplicated and delayed, and heartbeats continue during the transfer',
+    'A snapshot arrives although its chunks are lost, duplicated and delayed, ' +
+    'and heartbeats continue during the transfer',
   source: 'Raft §7, Fig. 13',
   brokenBy: { 'snap-chunk-stuck': [] },
 

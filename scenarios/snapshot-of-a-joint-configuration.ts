@@ -27,7 +27,8 @@ export default scenario({
     const joint = { voters: [3, 4, 5], oldVoters: [1, 2, 3], learners: [] };
 
     world.tell(
-      'Node 1 leads the voters 1, 2 and 3, and starts to change them to 3, 4 and 5. Node 4 gets the joint entry, but its reply is delayed.',
+      'Node 1 leads the voters 1, 2 and 3, and starts to change them to 3, 4 and 5. ' +
+        'Node 4 gets the joint entry, but its reply is delayed.',
     );
     cluster.stand(1, [2, 3]);
     cluster.letTalk(1, 2, 3);
@@ -66,7 +67,8 @@ export default scenario({
     world.expect('it still uses the joint configuration', cluster.configuration(4), joint);
 
     world.tell(
-      'Node 1 crashes, and node 4 starts an election. With node 5 it has a majority of the new voters, but none of the old ones.',
+      'Node 1 crashes, and node 4 starts an election. ' +
+        'With node 5 it has a majority of the new voters, but none of the old ones.',
     );
     cluster.crash(1);
     cluster.dropAll();

@@ -21,7 +21,8 @@ export default scenario({
     const cluster = world.cluster({ nodes: 3, network: 'held', syncMs: 20 });
 
     world.tell(
-      'A disk sync takes 20 ms. Nodes 1 and 3 start an election for term 1. They send their requests when their own votes are on disk.',
+      'A disk sync takes 20 ms. Nodes 1 and 3 start an election for term 1. ' +
+        'They send their requests when their own votes are on disk.',
     );
     cluster.timeout(1);
     cluster.timeout(3);

@@ -1,12 +1,15 @@
 // A plugin for esbuild that compiles loops over arrays and assertions to less bytecode.
 //
-// V8 inlines only a limited amount of bytecode into each function. A `for…of` loop takes much of it, because it must close its
-// iterator. So does an assertion with its values. docs/speed.md says what this plugin gains.
+// V8 inlines only a limited amount of bytecode into each function. A `for…of` loop takes much of it, because it must
+// close its iterator. So does an assertion with its values. docs/speed.md says what this plugin gains.
 
 import { dirname, join, resolve } from 'node:path';
 import ts from 'typescript';
 
-/** Applies to the files in `entries` and to all files that they import. `config` is a tsconfig file in the root of the project. */
+/**
+ * Applies to the files in `entries` and to all files that they import. `config` is a tsconfig file in the root of the
+ * project.
+ */
 export function smallBytecode(entries, config) {
   const { options } = ts.getParsedCommandLineOfConfigFile(config, {}, ts.sys);
   const program = ts.createProgram(entries, options);
@@ -44,7 +47,10 @@ function textOf(node, types) {
   return text + source.slice(position, node.end);
 }
 
-/** Results of calls are excluded, because a user's function in JavaScript can return any iterable, whatever its type says. */
+/**
+ * Results of calls are excluded, because a user's function in JavaScript can return any iterable, whatever its type
+ * says.
+ */
 function isLoopOverArray(node, { checker }) {
   const isArray = (type) =>
     type.isUnion() ? type.types.every(isArray) : checker.isArrayType(type) || checker.isTupleType(type);

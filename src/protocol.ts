@@ -159,7 +159,10 @@ export interface Protocol<V extends Vocabulary = Vocabulary> {
   fingerprint(message: V['message'], sink: Sink): void;
   /** Adds all fields of a journal record to the digest of the run. */
   fingerprintRecord(record: V['record'], sink: Sink): void;
-  /** Adds the result of a command to the digest of the run. Without this method, the whole JSON is added, which is slower. */
+  /**
+   * Adds the result of a command to the digest of the run. Without this method, the whole JSON is added, which is
+   * slower.
+   */
   fingerprintResult?(result: V['result'], sink: Sink): void;
   /**
    * Whether this record replaces all earlier records of the journal, as a checkpoint does. Once it is
@@ -167,13 +170,13 @@ export interface Protocol<V extends Vocabulary = Vocabulary> {
    */
   supersedes?(record: V['record']): boolean;
   /**
-   * Releases what a state holds outside of this program's memory. It is called once the node has crashed, or the run has
-   * ended. Without this method, nothing is released.
+   * Releases what a state holds outside of this program's memory. It is called once the node has crashed, or the run
+   * has ended. Without this method, nothing is released.
    */
   release?(state: V['state']): void;
   /**
-   * How many records a node still keeps in its memory, although its user believes that they are written. A crash loses them. For
-   * reports only. Without this method, there are none.
+   * How many records a node still keeps in its memory, although its user believes that they are written. A crash loses
+   * them. For reports only. Without this method, there are none.
    */
   unwritten?(state: V['state']): number;
   /**

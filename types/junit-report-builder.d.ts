@@ -1,4 +1,5 @@
-// The package's own types say that it has a default export; what Node loads is the builder itself. This is what src/report takes of it.
+// The package's own types say that it has a default export; what Node loads is the builder itself. This is what
+// src/report takes of it.
 
 declare module 'junit-report-builder' {
   interface TestCase {

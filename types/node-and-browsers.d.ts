@@ -1,4 +1,5 @@
-// What the simulator uses of the functions that Node.js and browsers both have. The types of ES2023 do not contain them.
+// What the simulator uses of the functions that Node.js and browsers both have. The types of ES2023 do not contain
+// them.
 
 declare class TextDecoder {
   constructor(encoding: 'utf-8', options: { readonly ignoreBOM: boolean });

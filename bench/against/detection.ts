@@ -29,7 +29,8 @@ print(
 );
 await Promise.all(Array.from({ length: Math.max(1, availableParallelism()) }, work));
 print(
-  `\ngeometric means over ${rows.length} mutants, new/old: events ${ratio('events').toFixed(3)}, processor time ${ratio('seconds').toFixed(3)}`,
+  `\ngeometric means over ${rows.length} mutants, new/old: ` +
+    `events ${ratio('events').toFixed(3)}, processor time ${ratio('seconds').toFixed(3)}`,
 );
 
 async function mutantsOfBoth(): Promise<string[]> {

@@ -1,7 +1,8 @@
 /**
- * Compares the events per second of campaigns on libraries with those of the included Raft of an older version. Both run
- * alternately, on one worker, with all checkers. Also prints how long 60 virtual seconds of three nodes take. Libraries that are
- * not built are skipped. The arguments are the folders of the compiled versions, the older one first.
+ * Compares the events per second of campaigns on libraries with those of the included Raft of an older version. Both
+ * run alternately, on one worker, with all checkers. Also prints how long 60 virtual seconds of three nodes take.
+ * Libraries that are not built are skipped. The arguments are the folders of the compiled versions, the older one
+ * first.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';

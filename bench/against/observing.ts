@@ -1,7 +1,7 @@
 /**
  * Compares what observing and checking cost in two versions: the time of an event with all checkers, minus its time
- * without any. The runs are those of the default profile with five nodes. Four processes run alternately, one with and one
- * without checkers for each version. The arguments are the folders of the compiled versions, the older one first.
+ * without any. The runs are those of the default profile with five nodes. Four processes run alternately, one with and
+ * one without checkers for each version. The arguments are the folders of the compiled versions, the older one first.
  */
 import { type Measured, MeasuredVersion, median, WARM_UP_EVENTS } from '../support/measured-version.ts';
 
@@ -65,7 +65,10 @@ for (let attempt = 1; attempt <= PROCESSES; attempt++) {
 }
 print(`time for observing and checking, new/old, median of ${PROCESSES}: ${median(ratios).toFixed(2)}`);
 
-/** The machine changes its speed. The medians of two versions could come from a fast and a slow round, so this is a mean. */
+/**
+ * The machine changes its speed. The medians of two versions could come from a fast and a slow round, so this is a
+ * mean.
+ */
 function observing(rounds: readonly Costs[]): number {
   return mean(rounds.map(({ checked, bare }) => checked - bare));
 }

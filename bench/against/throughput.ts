@@ -36,7 +36,8 @@ async function compare(versions: readonly [MeasuredVersion, MeasuredVersion], pl
   const [before, after] = [median(rates.map(([one]) => one)), median(rates.map(([, other]) => other))];
   const ratio = median(rates.map(([one, other]) => other / one));
   print(
-    `${plans === 'own' ? 'own plans ' : 'same plans'}: ${whole(before)} events/s before, ${whole(after)} after, ratio ${ratio.toFixed(2)}`,
+    `${plans === 'own' ? 'own plans ' : 'same plans'}: ` +
+      `${whole(before)} events/s before, ${whole(after)} after, ratio ${ratio.toFixed(2)}`,
   );
   return ratio;
 }

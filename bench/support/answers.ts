@@ -1,6 +1,7 @@
 /**
- * Runs without checkers. The checkers tell the world which nodes are members and when the cluster has recovered, so the run
- * would be different without them. A run with checkers therefore records their answers, and a run without them repeats these.
+ * Runs without checkers. The checkers tell the world which nodes are members and when the cluster has recovered, so the
+ * run would be different without them. A run with checkers therefore records their answers, and a run without them
+ * repeats these.
  */
 import type { Observer } from '../../src/kernel/observer.ts';
 import type { NodeId } from '../../src/protocol.ts';

@@ -12,7 +12,8 @@ import { longHistory } from '../../test/support/long-history.ts';
 
 /** A module that prints the resource usage of the process when it ends. */
 const REPORT =
-  'data:text/javascript,process.on("exit",()=>{const u=process.resourceUsage();process.stderr.write(`usage ${u.userCPUTime+u.systemCPUTime} ${u.maxRSS}`)})';
+  'data:text/javascript,process.on("exit",()=>{const u=process.resourceUsage();process.stderr.write(`usage ' +
+  '${u.userCPUTime+u.systemCPUTime} ${u.maxRSS}`)})';
 
 export function measureFiles(print: (line: string) => void): void {
   const folder = mkdtempSync(join(tmpdir(), 'whitewater-bench-'));
@@ -52,7 +53,10 @@ function measure(file: string): string {
     { encoding: 'utf8' },
   );
   const [, micros = '', kilobytes = ''] = /usage (\d+) (\d+)$/.exec(stderr) ?? [];
-  return `${stdout.split(' ', 1).join()} ${(Number(micros) / 1e6).toFixed(1).padStart(5)} s ${(Number(kilobytes) / 1e6).toFixed(2)} GB`;
+  return (
+    `${stdout.split(' ', 1).join()} ${(Number(micros) / 1e6).toFixed(1).padStart(5)} ` +
+    `s ${(Number(kilobytes) / 1e6).toFixed(2)} GB`
+  );
 }
 
 function writeRegisters(count: number, format: 'edn' | 'json', add: (text: string) => void): void {
@@ -72,7 +76,8 @@ function writeRegisters(count: number, format: 'edn' | 'json', add: (text: strin
     text +=
       format === 'json'
         ? `${JSON.stringify({ process, type, operation: input.type, key: input.key, value, time: place * 1000 })}\n`
-        : `{:index ${place}, :time ${place * 1000}, :type :${type}, :process ${process}, :f :${input.type}, :value [${JSON.stringify(input.key)} ${value === null ? 'nil' : JSON.stringify(value)}]}\n`;
+        : `{:index ${place}, :time ${place * 1000}, :type :${type}, :process ${process}, :f :${input.type}, ` +
+          `:value [${JSON.stringify(input.key)} ${value === null ? 'nil' : JSON.stringify(value)}]}\n`;
     if (text.length < 1e7 && place < events.length - 1) continue;
     add(text);
     text = '';
@@ -104,7 +109,9 @@ function writeTransactions(count: number, add: (text: string) => void): void {
         return [key, isRead ? null : started * 10 + step] as const;
       });
       waiting.set(process, { steps, result: null });
-      text += `{:type :invoke, :f :txn, :process ${process}, :value [${steps.map(([key, value]) => (value === null ? `[:r ${key} nil]` : `[:append ${key} ${value}]`)).join(' ')}]}\n`;
+      text +=
+        `{:type :invoke, :f :txn, :process ${process}, ` +
+        `:value [${steps.map(([key, value]) => (value === null ? `[:r ${key} nil]` : `[:append ${key} ${value}]`)).join(' ')}]}\n`;
     } else if (transaction.result === null) {
       transaction.result = transaction.steps
         .map(([key, value]) => {

@@ -31,8 +31,8 @@ export interface Measured {
 }
 
 /**
- * How many events a process runs before it is measured, so that its code is compiled. With 2 million, V8's compiler still
- * takes a fifth of the measured time.
+ * How many events a process runs before it is measured, so that its code is compiled. With 2 million, V8's compiler
+ * still takes a fifth of the measured time.
  */
 export const WARM_UP_EVENTS = 6_000_000;
 const WARM_UP_STEP = 50;

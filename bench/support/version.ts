@@ -104,12 +104,18 @@ function processorSeconds(): number {
   return (user + system) / 1e6;
 }
 
-/** Measures the cost of an event. It leaves out V8's compiler, which still works in another thread long after the warm-up. */
+/**
+ * Measures the cost of an event. It leaves out V8's compiler, which still works in another thread long after the
+ * warm-up.
+ */
 function elapsedSeconds(): number {
   return performance.now() / 1000;
 }
 
-/** Runs are made through the entry of the package, as users make them. The first versions have the files of `run/` in `fuzz/`. */
+/**
+ * Runs are made through the entry of the package, as users make them. The first versions have the files of `run/` in
+ * `fuzz/`.
+ */
 async function load(from: string): Promise<Version> {
   const runs = existsSync(join(from, 'run', 'run.js')) ? 'run' : 'fuzz';
   const files = [join(runs, 'swarm.js'), 'index.js'];

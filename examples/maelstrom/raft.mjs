@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// A small Raft for Maelstrom's workload lin-kv, with a typical mistake: a node forgets for whom it has voted, so it can vote
-// for two candidates in a term. docs/maelstrom.md finds the mistake and corrects it.
+// A small Raft for Maelstrom's workload lin-kv, with a typical mistake: a node forgets for whom it has voted, so it can
+// vote for two candidates in a term. docs/maelstrom.md finds the mistake and corrects it.
 import { existsSync, fsyncSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 
@@ -117,7 +117,9 @@ function sendEntries() {
   resetTimer();
 }
 
-/** An entry is committed when a majority has it. Entries of earlier terms are committed with the first one of this term. */
+/**
+ * An entry is committed when a majority has it. Entries of earlier terms are committed with the first one of this term.
+ */
 function advance() {
   for (let index = log.length - 1; index > commit && log[index].term === term; index--) {
     if (!isMajority(1 + [...match.values()].filter((matched) => matched >= index).length)) continue;

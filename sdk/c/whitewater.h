@@ -4,12 +4,13 @@
  *     static const ww_library library = { .name = "my-raft", .start = start, .status = status, ... };
  *     WHITEWATER_EXPORT(library)
  *
- * Then build a shared library (cc -shared -fPIC) and run `whitewater campaign --system ./libmyraft.so`. A WebAssembly module works
- * too (clang --target=wasm32-wasi -mexec-model=reactor): `--system ./myraft.wasm`.
+ * Then build a shared library (cc -shared -fPIC) and run `whitewater campaign --system ./libmyraft.so`. A WebAssembly
+ * module works too (clang --target=wasm32-wasi -mexec-model=reactor): `--system ./myraft.wasm`.
  *
- * The simulator calls the functions of `ww_library` one at a time, from one thread. They must not use clocks, random numbers,
- * files or sockets: `ww_now` and `ww_random` replace the first two, and the other functions of the host replace the rest.
- * Everything that is passed to a function is valid only until it returns. Strings need not end with a zero byte.
+ * The simulator calls the functions of `ww_library` one at a time, from one thread. They must not use clocks, random
+ * numbers, files or sockets: `ww_now` and `ww_random` replace the first two, and the other functions of the host
+ * replace the rest. Everything that is passed to a function is valid only until it returns. Strings need not end with a
+ * zero byte.
  */
 #ifndef WHITEWATER_H
 #define WHITEWATER_H
@@ -50,7 +51,10 @@ typedef struct {
   ww_bytes text;
 } ww_value;
 
-/* Lists are in ascending order. `old_voters`: during joint consensus, the previous voters, of whom a majority is needed too. */
+/*
+ * Lists are in ascending order. `old_voters`: during joint consensus, the previous voters, of whom a majority is needed
+ * too.
+ */
 typedef struct {
   ww_nodes voters;
   ww_nodes old_voters;
@@ -165,7 +169,10 @@ typedef struct {
   uint64_t last_entry_term;
   /* Of replies to vote and pre-vote requests. */
   bool granted;
-  /* Of WW_APPEND_ENTRIES_REPLY and WW_INSTALL_SNAPSHOT_REPLY: whether the node has the leader's log up to `match_index`. */
+  /*
+   * Of WW_APPEND_ENTRIES_REPLY and WW_INSTALL_SNAPSHOT_REPLY: whether the node has the leader's log up to
+   * `match_index`.
+   */
   bool matches;
   uint64_t match_index;
   /* Of WW_INSTALL_SNAPSHOT. */
@@ -199,7 +206,10 @@ static inline void ww_write_and_wait(ww_host *host);
 
 /* Applies a committed entry. Entries come in order, and those without data can be left out. */
 static inline void ww_apply(ww_host *host, uint64_t index, const void *data, uint32_t length);
-/* The node uses these members from now on. `index` is that of their entry in the log. Not needed for members from a snapshot. */
+/*
+ * The node uses these members from now on. `index` is that of their entry in the log. Not needed for members from a
+ * snapshot.
+ */
 static inline void ww_use_members(ww_host *host, uint64_t index, const ww_members *members);
 /* The read can be answered when this node has applied `index`. */
 static inline void ww_confirm_read(ww_host *host, uint32_t id, uint64_t index);
@@ -296,7 +306,10 @@ static inline uint32_t ww_random(ww_host *host, uint32_t limit) {
     mixed = (mixed ^ (mixed >> 27)) * 0x94d049bb133111ebu;
     return (uint32_t)(((mixed >> 32) * limit) >> 32);
   }
-  /* Without randomness, each number is the previous one plus the golden ratio, so that no node is always the first to time out. */
+  /*
+   * Without randomness, each number is the previous one plus the golden ratio, so that no node is always the first to
+   * time out.
+   */
   const uint64_t number = host->random_state;
   host->random_state = (uint32_t)(number + 0x9e3779b9u);
   return (uint32_t)((number * limit) >> 32);
@@ -611,7 +624,10 @@ static inline void ww_handle(const ww_library *library, ww_reader *in) {
   ww_out.length = length;
 }
 
-/* Returns the length of the answer. If it is longer than `capacity`, a call without a request returns the same answer again. */
+/*
+ * Returns the length of the answer. If it is longer than `capacity`, a call without a request returns the same answer
+ * again.
+ */
 static inline uint32_t ww_call(const ww_library *library, const uint8_t *request, uint32_t length, uint8_t *answer, uint32_t capacity) {
   if (length > 0) {
     ww_reader in = { request };

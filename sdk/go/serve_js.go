@@ -7,9 +7,10 @@ import (
 	"time"
 )
 
-// This file connects a program to the simulator, which runs a process for each node. The process reads requests from its standard
-// input, each after its length. When all goroutines wait, the simulator sends a request without content. Then the process writes its
-// answer to the standard output: the status of the node, and what it has requested since the last answer.
+// This file connects a program to the simulator, which runs a process for each node. The process reads requests from
+// its standard input, each after its length. When all goroutines wait, the simulator sends a request without content.
+// Then the process writes its answer to the standard output: the status of the node, and what it has requested since
+// the last answer.
 
 // The process has a clock of its own.
 type clock struct {
@@ -133,7 +134,8 @@ func handle(in reader) {
 	}
 }
 
-// isAwaited says whether a goroutine waits for this write, and lets it continue. Otherwise, the number remains to be read.
+// isAwaited says whether a goroutine waits for this write, and lets it continue. Otherwise, the number remains to be
+// read.
 func isAwaited(in *reader) bool {
 	number := (&reader{in.bytes}).u32()
 	out.lock.Lock()

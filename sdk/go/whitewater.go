@@ -1,4 +1,5 @@
-// Package whitewater tests a Raft library written in Go. There are two ways to build an adapter, which is a main package.
+// Package whitewater tests a Raft library written in Go. There are two ways to build an adapter, which is a main
+// package.
 //
 // If the library is driven from outside, such as etcd/raft, build a shared library. It needs cgo, and is the fast way:
 //
@@ -8,9 +9,9 @@
 //
 //	func main() {}
 //
-// Build it with "go build -buildmode=c-shared -o libmyraft.so ." and run "whitewater campaign --system ./libmyraft.so". The
-// simulator calls the methods of a node one at a time. They must not use clocks, random numbers, goroutines, files or sockets:
-// the methods of Host replace them.
+// Build it with "go build -buildmode=c-shared -o libmyraft.so ." and run "whitewater campaign --system ./libmyraft.so".
+// The simulator calls the methods of a node one at a time. They must not use clocks, random numbers, goroutines, files
+// or sockets: the methods of Host replace them.
 //
 // If the library has goroutines and timers of its own, such as hashicorp/raft, build a program for WebAssembly:
 //
@@ -18,9 +19,10 @@
 //		whitewater.Serve(whitewater.Library{Name: "my-raft", Start: start, NoTicks: true})
 //	}
 //
-// Build it with "GOOS=js GOARCH=wasm go build -o my-raft.wasm ." and run "whitewater campaign --system ./my-raft.wasm". Each node is
-// a process with a clock and random numbers of its own, so the packages time, math/rand and crypto/rand can be used. The methods
-// of a node run in goroutines of their own, and the methods of Host can be called at any time, from any goroutine.
+// Build it with "GOOS=js GOARCH=wasm go build -o my-raft.wasm ." and run "whitewater campaign --system ./my-raft.wasm".
+// Each node is a process with a clock and random numbers of its own, so the packages time, math/rand and crypto/rand
+// can be used. The methods of a node run in goroutines of their own, and the methods of Host can be called at any time,
+// from any goroutine.
 package whitewater
 
 import "sync"
@@ -37,11 +39,11 @@ type Library struct {
 	NoTicks bool
 	// Settings that the library can't change: On, Off, or Free if it can.
 	PreVote, CheckQuorum Fixed
-	// The shortest election timeout that makes sense, for a library that waits for fixed times in some places. Messages take up to
-	// 10 ms, and syncs up to 20 ms.
+	// The shortest election timeout that makes sense, for a library that waits for fixed times in some places. Messages
+	// take up to 10 ms, and syncs up to 20 ms.
 	ShortestElectionTimeoutUs uint64
-	// How soon a leader returns that lost contact for a short time, as a number of election timeouts. It is checked with PreVote, and
-	// if the election timeout is at least four seconds. 0: after very many.
+	// How soon a leader returns that lost contact for a short time, as a number of election timeouts. It is checked with
+	// PreVote, and if the election timeout is at least four seconds. 0: after very many.
 	LeaderWithinTimeouts uint32
 }
 
@@ -164,11 +166,12 @@ type Campaigner interface{ Campaign() }
 // Transferrer hands its leadership over.
 type Transferrer interface{ Transfer(to uint32) }
 
-// Compacter can drop the log up to this snapshot. It must write the snapshot first, and sends it to followers that need it.
+// Compacter can drop the log up to this snapshot. It must write the snapshot first, and sends it to followers that need
+// it.
 type Compacter interface{ Compact(snapshot Entry) }
 
-// MemberChanger starts a change to these members. Returns false if the library refused it. The change is complete when the node
-// has given them to Host.UseMembers.
+// MemberChanger starts a change to these members. Returns false if the library refused it. The change is complete when
+// the node has given them to Host.UseMembers.
 type MemberChanger interface{ ChangeMembers(members Members) bool }
 
 // Stopper releases what the garbage collector does not know. The node has crashed, or the run is over.
@@ -225,8 +228,8 @@ const (
 	Other
 )
 
-// About says what a message means. Checkers compare it with what the node has written. Fields that do not belong to the type of
-// the message are ignored.
+// About says what a message means. Checkers compare it with what the node has written. Fields that do not belong to the
+// type of the message are ignored.
 type About struct {
 	Type MessageType
 	Term uint64
@@ -265,9 +268,9 @@ func (h *Host) Send(to uint32, about About, body []byte) {
 	out.data(body)
 }
 
-// PutState replaces the previous state on disk. The records of all Put methods are written together by the next Write or
-// WriteAndWait, and a crash keeps all of them or none. If several goroutines write, each must hold a lock of the adapter from its
-// first Put method to the Write method.
+// PutState replaces the previous state on disk. The records of all Put methods are written together by the next Write
+// or WriteAndWait, and a crash keeps all of them or none. If several goroutines write, each must hold a lock of the
+// adapter from its first Put method to the Write method.
 func (h *Host) PutState(term uint64, vote uint32, commit uint64) {
 	defer out.begin(toPutState).end()
 	h.status.Term, h.status.Vote = term, vote
@@ -276,8 +279,8 @@ func (h *Host) PutState(term uint64, vote uint32, commit uint64) {
 	out.u64(commit)
 }
 
-// PutValue keeps a text under a key of the library itself, and replaces the previous one. Checkers do not look at values, so put a
-// state too, together with the last value of a new term or vote.
+// PutValue keeps a text under a key of the library itself, and replaces the previous one. Checkers do not look at
+// values, so put a state too, together with the last value of a new term or vote.
 func (h *Host) PutValue(key, value string) {
 	defer out.begin(toPutValue).end()
 	out.data([]byte(key))
@@ -315,8 +318,8 @@ func (h *Host) Apply(index uint64, data []byte) {
 	out.data(data)
 }
 
-// UseMembers says that the node uses these members from now on. The index is that of their entry in the log. Not needed for
-// members from a snapshot.
+// UseMembers says that the node uses these members from now on. The index is that of their entry in the log. Not needed
+// for members from a snapshot.
 func (h *Host) UseMembers(index uint64, members Members) {
 	defer out.begin(toUseMembers).end()
 	out.u64(index)

@@ -74,7 +74,10 @@ export function hashWords(first: number, second: number): number {
   return finish(mixed ^ (mixed >>> 15));
 }
 
-/** Combines four words into one. If exactly one of them differs, so does the result. Faster than a hash, but not as well mixed. */
+/**
+ * Combines four words into one. If exactly one of them differs, so does the result. Faster than a hash, but not as well
+ * mixed.
+ */
 export function combined(first: number, second: number, third: number, fourth: number): number {
   return (Math.imul(first, 0x9e3779b1) + Math.imul(second, 0x85ebca77) + Math.imul(third, 0xc2b2ae3d) + fourth) | 0;
 }

@@ -6,7 +6,10 @@ export function takeFirst<Item>(items: Item[], matches: (item: Item) => boolean)
   return place === 0 ? items.shift() : items.splice(place, 1)[0];
 }
 
-/** Returns an empty list. V8 gives `new Array()` space for 4 items, whereas the first `push` to `[]` allocates space for 17. */
+/**
+ * Returns an empty list. V8 gives `new Array()` space for 4 items, whereas the first `push` to `[]` allocates space for
+ * 17.
+ */
 export function shortList<Item>(): Item[] {
   return new Array<Item>();
 }

@@ -14,11 +14,15 @@ const UNSEEDED = -1;
 
 /**
  * A stream of random 32-bit integers. Equal names produce equal numbers on every machine. The numbers are the same as
- * those of seedrandom's Alea. The library computes the first state, and `next` computes all later ones with integers, which is faster.
+ * those of seedrandom's Alea. The library computes the first state, and `next` computes all later ones with integers,
+ * which is faster.
  */
 export class Stream {
   private name: string;
-  /** The state of the generator: its last three numbers and the carry. It is seeded at the first draw, because many streams are never used. */
+  /**
+   * The state of the generator: its last three numbers and the carry. It is seeded at the first draw, because many
+   * streams are never used.
+   */
   private oldest = 0;
   private middle = 0;
   private newest = 0;
@@ -43,7 +47,10 @@ export class Stream {
     return this.word() >>> 0;
   }
 
-  /** Like `next`, but returns the same 32 bits as a signed integer. V8 passes such a number to a function without an allocation. */
+  /**
+   * Like `next`, but returns the same 32 bits as a signed integer. V8 passes such a number to a function without an
+   * allocation.
+   */
   word(): number {
     if (this.carry === UNSEEDED) this.seed();
     const product = MULTIPLIER * (this.oldest >>> 0) + this.carry;

@@ -46,7 +46,8 @@ export async function main(argv: readonly string[]): Promise<number> {
       return error.exitCode;
     }
     process.stderr.write(
-      `whitewater: this is a bug in whitewater: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`,
+      'whitewater: this is a bug in whitewater: ' +
+        `${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`,
     );
     return EXIT.failure;
   }
@@ -184,7 +185,8 @@ function refuseUnknownCommand(argv: readonly string[]): void {
   if (entry.actions === undefined || second === undefined || second.startsWith('-') || entry.actions.has(second))
     return;
   throw usageError(
-    `${first} has no action ${printable(second)}; ${suggestion(second, [...entry.actions.keys()])}\n${seeHelp([first])}`,
+    `${first} has no action ${printable(second)}; ${suggestion(second, [...entry.actions.keys()])}\n` +
+      `${seeHelp([first])}`,
   );
 }
 

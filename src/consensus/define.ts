@@ -1,6 +1,6 @@
 /**
- * Makes a system under test from a protocol and the description of its nodes (`NodeContract`). Checkers, goals, coverage, pictures,
- * histories of clients and the causes in explanations follow from the description.
+ * Makes a system under test from a protocol and the description of its nodes (`NodeContract`). Checkers, goals,
+ * coverage, pictures, histories of clients and the causes in explanations follow from the description.
  */
 import { printable } from '../base/printable.ts';
 import { watchClients } from '../facts/client-recorder.ts';

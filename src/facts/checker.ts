@@ -1,8 +1,8 @@
 /**
  * The interface of a checker. A checker listens to the facts of a run and reports violations. Checkers do not
  * depend on each other, and the order in which they are called does not matter. `Checks` stops each one after
- * its first violation. A checker is a class with one method for each fact that it needs; `checkers/election-safety.ts` is a
- * short example.
+ * its first violation. A checker is a class with one method for each fact that it needs; `checkers/election-safety.ts`
+ * is a short example.
  */
 import type { Moment } from '../kernel/observer.ts';
 import type { Micros, NodeId } from '../protocol.ts';

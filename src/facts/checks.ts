@@ -1,7 +1,7 @@
 /**
- * Runs the checkers, goals and gauges of one run on its facts. Each checker stops after its first violation, while the others
- * go on: a run of Figure 8 can show both the unjustified commit and the overwritten entry. A checker that throws has no
- * verdict on the run.
+ * Runs the checkers, goals and gauges of one run on its facts. Each checker stops after its first violation, while the
+ * others go on: a run of Figure 8 can show both the unjustified commit and the overwritten entry. A checker that throws
+ * has no verdict on the run.
  */
 import type { Moment } from '../kernel/observer.ts';
 import type { CheckContext, Checker, Report, Unknown, Violation } from './checker.ts';

@@ -112,7 +112,9 @@ export class ClientHistory {
     recorded.answerPlace = this.events.push(~number) - 1;
   }
 
-  /** A node executed the operation at this log position. This is not something that clients see: see `known-order.ts`. */
+  /**
+   * A node executed the operation at this log position. This is not something that clients see: see `known-order.ts`.
+   */
   executed(asked: Asked, position: number): void {
     const operation = this.numbers[asked.id];
     if (operation !== undefined) this.effects.push({ position, operation });

@@ -1,6 +1,7 @@
 /**
- * The contract between a system and everything that looks at consensus: checkers, goals, coverage, explanations and pictures.
- * A system describes its nodes in a few lines. `observe/` compares each node before and after a step and derives all facts.
+ * The contract between a system and everything that looks at consensus: checkers, goals, coverage, explanations and
+ * pictures. A system describes its nodes in a few lines. `observe/` compares each node before and after a step and
+ * derives all facts.
  *
  * Only `members`, `view` and the first seven members of `NodeState` are required. If a system can't describe a part, it
  * lists the part in `omits`, and the checkers that need it are off (`inspect.ts`).
@@ -12,8 +13,8 @@ export interface NodeContract<V extends Vocabulary = Vocabulary> {
   /** The members that the cluster starts with, given any of its nodes. */
   members(state: V['state']): Configuration;
   /**
-   * Describes a node. The result of a call when the node starts is kept, and must always show its current state. So it is the
-   * state itself, or an object with getters.
+   * Describes a node. The result of a call when the node starts is kept, and must always show its current state. So it
+   * is the state itself, or an object with getters.
    */
   view(state: V['state']): NodeState;
   /** The optional parts that `view` lacks. */
@@ -21,8 +22,8 @@ export interface NodeContract<V extends Vocabulary = Vocabulary> {
   /** Whether `view` shows the read indexes (`NodeState.readIndexes`). Default: false. */
   readonly showsReadIndexes?: boolean;
   /**
-   * Whether configurations are entries of the log that checkers can read (`LogEntry.command`). If not, only `NodeState.adopted`
-   * shows them, and they may take effect when they are applied. Default: true.
+   * Whether configurations are entries of the log that checkers can read (`LogEntry.command`). If not, only
+   * `NodeState.adopted` shows them, and they may take effect when they are applied. Default: true.
    */
   readonly logsConfigurations?: boolean;
   /** Whether a leader that restarts may continue to lead in its term, without a new election. Default: false. */
@@ -50,7 +51,9 @@ export interface NodeState {
 
   /** The nodes that voted for this candidate or leader in this term. Without it, list `votes` in `omits`. */
   readonly votesGranted?: readonly NodeId[];
-  /** The nodes that would vote for it in the next term (dissertation §9.6); null or absent: it does not ask for that. */
+  /**
+   * The nodes that would vote for it in the next term (dissertation §9.6); null or absent: it does not ask for that.
+   */
   readonly preVotesGranted?: readonly NodeId[] | null;
   /** The configuration that the node uses, and its index in the log. Without it, list `configuration` in `omits`. */
   readonly adopted?: { readonly index: number; readonly configuration: Configuration };
@@ -59,15 +62,15 @@ export interface NodeState {
   /** The snapshot that it is receiving, if it arrives in pieces. */
   readonly reception?: { readonly header: EntryId; readonly pieces: readonly unknown[] } | null;
   /**
-   * What a leader knows about each follower. It is a new list when followers join or leave. Without it, list `progress` in
-   * `omits`.
+   * What a leader knows about each follower. It is a new list when followers join or leave. Without it, list `progress`
+   * in `omits`.
    */
   readonly progress?: readonly FollowerProgress[];
   /** The node to which a leader is transferring its leadership. */
   readonly transfer?: { readonly target: NodeId } | null;
   /**
-   * The client reads that the node has confirmed in the last step, and the index that it must apply before it answers each
-   * (dissertation §6.4). Reads through the log and stale reads have none.
+   * The client reads that the node has confirmed in the last step, and the index that it must apply before it answers
+   * each (dissertation §6.4). Reads through the log and stale reads have none.
    */
   readonly readIndexes?: readonly ReadIndex[];
   /** Whether the node waits for its disk and handles no events until then. Absent: it never does. */
@@ -81,14 +84,16 @@ export interface ReadIndex {
 
 export type StatePart = 'votes' | 'configuration' | 'snapshots' | 'progress';
 
-/** The entries from `baseIndex + 1` to `lastIndex`. Earlier ones have been compacted; the last of them had `baseTerm`. */
+/**
+ * The entries from `baseIndex + 1` to `lastIndex`. Earlier ones have been compacted; the last of them had `baseTerm`.
+ */
 export interface NodeLog {
   readonly baseIndex: number;
   readonly baseTerm: number;
   readonly lastIndex: number;
   /**
-   * The lowest index that the last step appended, replaced or removed, or a number above all indexes. Absent: all entries are
-   * compared after each step.
+   * The lowest index that the last step appended, replaced or removed, or a number above all indexes. Absent: all
+   * entries are compared after each step.
    */
   readonly lowestChange?: number;
   entryAt(index: number): LogEntry;
@@ -98,8 +103,8 @@ export interface NodeLog {
 export interface LogEntry {
   readonly term: number;
   /**
-   * The command of a client, exactly as it was sent. If the log stores more than that, `entryAt` returns only the command. A
-   * `Configuration` with `type: 'configuration'` changes the members.
+   * The command of a client, exactly as it was sent. If the log stores more than that, `entryAt` returns only the
+   * command. A `Configuration` with `type: 'configuration'` changes the members.
    */
   readonly command: unknown;
   /** A 32-bit hash of the entry: equal entries have equal hashes on all nodes. Absent: it is computed from the JSON. */
@@ -160,7 +165,10 @@ export type Meaning =
   /** Promises the receiver a vote in `term`. */
   | { readonly type: 'vote'; readonly term: number }
   | { readonly type: 'preVoteRefusal' }
-  /** Promises the leader of `term` that the sender has its log up to `matchIndex`. Null: the sender rejected the entries. */
+  /**
+   * Promises the leader of `term` that the sender has its log up to `matchIndex`. Null: the sender rejected the
+   * entries.
+   */
   | { readonly type: 'acknowledgement'; readonly term: number; readonly matchIndex: number | null }
   /** Asks the receiver to start an election immediately. */
   | { readonly type: 'takeOver' }

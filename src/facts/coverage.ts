@@ -1,8 +1,8 @@
 /**
- * The situations that a cluster gets into, as guidance for campaigns: the role of each member, how its log and its configuration
- * compare with the most advanced ones, and whether one, some or most members are in that state. IDs, terms and indexes are left
- * out, so that renamed nodes and longer logs are no new situations. So is a node that is merely behind, because one always is.
- * docs/guidance.md shows how this abstraction was chosen.
+ * The situations that a cluster gets into, as guidance for campaigns: the role of each member, how its log and its
+ * configuration compare with the most advanced ones, and whether one, some or most members are in that state. IDs,
+ * terms and indexes are left out, so that renamed nodes and longer logs are no new situations. So is a node that is
+ * merely behind, because one always is. docs/guidance.md shows how this abstraction was chosen.
  */
 import { present } from '../base/assert.ts';
 import { hashWords } from '../base/digest.ts';
@@ -186,7 +186,10 @@ export class Coverage {
   }
 }
 
-/** 0: down, 1: follower or candidate, 2: leader of an old term, 3 and 4: leader with and without a committed entry of its term. */
+/**
+ * 0: down, 1: follower or candidate, 2: leader of an old term, 3 and 4: leader with and without a committed entry of
+ * its term.
+ */
 function roleOf(node: NodeView, highestTerm: number): number {
   if (!node.up) return 0;
   if (node.role !== 'leader') return 1;
@@ -203,7 +206,10 @@ function hasSettled({ log, commitIndex, currentTerm }: NodeView): boolean {
   return termAt(log, commitIndex) === currentTerm;
 }
 
-/** 0: the log is a part of the most advanced one, 1: it has a suffix of its own, 2: it ends where others have compacted theirs. */
+/**
+ * 0: the log is a part of the most advanced one, 1: it has a suffix of its own, 2: it ends where others have compacted
+ * theirs.
+ */
 function logOf(log: LogView, best: LogView, highestBase: number): number {
   const { lastIndex } = log;
   if (lastIndex < highestBase) return 2;

@@ -1,6 +1,7 @@
 /**
- * Passes each fact to its listeners, in the order in which they were added. A listener that throws is reported to `blame`,
- * and the others still get the fact. Adding or removing a listener takes effect at once, even while a fact is being told.
+ * Passes each fact to its listeners, in the order in which they were added. A listener that throws is reported to
+ * `blame`, and the others still get the fact. Adding or removing a listener takes effect at once, even while a fact is
+ * being told.
  */
 import { at } from '../base/assert.ts';
 import type { Facts } from './facts.ts';

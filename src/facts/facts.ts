@@ -4,9 +4,9 @@
  * found (`observe/`). A listener is an object with some of these functions as its methods (`fact-stream.ts`).
  *
  * The facts of a step come in this order: request or snapshot chunk (with the node as it was before), term, vote, role,
- * leader, counted votes, installed snapshot, log, configuration, commit, taken snapshot, progress, step. Later, when the
- * world executes the step's effects, come the entries that were applied, the records that became durable, promises and
- * answers. A crash may prevent some of these.
+ * leader, counted votes, installed snapshot, log, configuration, commit, taken snapshot, progress, step. Later, when
+ * the world executes the step's effects, come the entries that were applied, the records that became durable, promises
+ * and answers. A crash may prevent some of these.
  */
 import type { CrashDamage } from '../kernel/observer.ts';
 import type { Micros, NodeId, RequestId } from '../protocol.ts';
@@ -29,13 +29,15 @@ const ignored = (): void => {};
 export class Facts {
   /** The configuration that the cluster starts with. This fact comes once, before all others. */
   onCluster: Fact<[initial: ConfigurationView]> = ignored;
-  /** A node started, with the state that it recovered. `onLost` and `onAppend` have described how its log has changed. */
+  /**
+   * A node started, with the state that it recovered. `onLost` and `onAppend` have described how its log has changed.
+   */
   onBoot: Fact<[node: NodeView]> = ignored;
   /** A node crashed. `node` still shows its memory. */
   onCrash: Fact<[node: NodeView, damage: CrashDamage]> = ignored;
   /**
-   * A node refused to start with what is on its disk. It stays down, and nobody gets its vote. `damage`: whether the disk
-   * has a damaged record that had been synced, or else one that had not. Absent: no record is damaged.
+   * A node refused to start with what is on its disk. It stays down, and nobody gets its vote. `damage`: whether the
+   * disk has a damaged record that had been synced, or else one that had not. Absent: no record is damaged.
    */
   onRefusedToRun: Fact<[id: NodeId, damage?: 'synced' | 'unsynced']> = ignored;
   /** A node was shut down for good. Its disk stays as it was. */
@@ -48,8 +50,8 @@ export class Facts {
   /** `node.role` changed, other than by a restart; or a candidate or leader has the same role in another term. */
   onRole: Fact<[node: NodeView, change: RoleChange]> = ignored;
   /**
-   * A node became leader of `node.currentTerm` with these votes, which include its own. Follows `onRole`. `resumes`: it had won
-   * this election before it restarted, and its contract allows it to continue.
+   * A node became leader of `node.currentTerm` with these votes, which include its own. Follows `onRole`. `resumes`: it
+   * had won this election before it restarted, and its contract allows it to continue.
    */
   onLeader: Fact<[node: NodeView, votes: readonly NodeId[], journal: JournalView, resumes?: boolean]> = ignored;
   /** A candidate counted a vote. `voter` may be the candidate itself. */
@@ -68,7 +70,9 @@ export class Facts {
   /** `node` received a vote request and did nothing. */
   onVoteRequestIgnored: Fact<[node: NodeView]> = ignored;
 
-  /** In a crash, the node lost the entries `fromIndex` to `previousLastIndex` of its log. `node.log` still shows them. */
+  /**
+   * In a crash, the node lost the entries `fromIndex` to `previousLastIndex` of its log. `node.log` still shows them.
+   */
   onLost: Fact<[node: NodeView, fromIndex: number, previousLastIndex: number]> = ignored;
   /** A running node removed the entries `fromIndex` to `previousLastIndex`. `node.log` still shows them. */
   onTruncate: Fact<[node: NodeView, fromIndex: number, previousLastIndex: number]> = ignored;
@@ -79,30 +83,30 @@ export class Facts {
     [node: NodeView, entry: ConfigurationView, prefixHash: number, previous: ConfigurationView]
   > = ignored;
   /**
-   * Comes at each start, and when `node.configuration` or the configuration that the node itself uses has changed. `used`
-   * is the latter.
+   * Comes at each start, and when `node.configuration` or the configuration that the node itself uses has changed.
+   * `used` is the latter.
    */
   onConfiguration: Fact<[node: NodeView, previous: ConfigurationView, used: ConfigurationView]> = ignored;
   /** A configuration was committed. The cluster had used `previous` until then. */
   onConfigurationCommitted: Fact<[entry: ConfigurationView, previous: ConfigurationView]> = ignored;
   /**
-   * A leader's snapshot replaced the log up to `snapshot.index`. `node.log` still shows the old log; `held` says whether it
-   * has the snapshot's last entry. If later entries were removed too, `onTruncate` follows.
+   * A leader's snapshot replaced the log up to `snapshot.index`. `node.log` still shows the old log; `held` says
+   * whether it has the snapshot's last entry. If later entries were removed too, `onTruncate` follows.
    */
   onSnapshotInstalled: Fact<[node: NodeView, snapshot: SnapshotView, held: boolean]> = ignored;
   /** A node took a snapshot of the entries that it has applied. */
   onSnapshotTaken: Fact<[node: NodeView, snapshot: SnapshotView]> = ignored;
   /**
-   * `node.commitIndex` rose from `previous`. `asLeader`: the node led its term when the step began, so it counted replicas.
-   * It may have stepped down in the same step.
+   * `node.commitIndex` rose from `previous`. `asLeader`: the node led its term when the step began, so it counted
+   * replicas. It may have stepped down in the same step.
    */
   onCommit: Fact<[node: NodeView, previous: number, asLeader: boolean]> = ignored;
   /** In a leader's step, `matchIndex` (before: `previous`) or `nextIndex` of `follower` changed. */
   onProgress: Fact<[node: NodeView, follower: NodeId, previous: number, matchIndex: number, nextIndex: number]> =
     ignored;
   /**
-   * A step that changed `node` is over. All other facts about the step itself have come before. `snapshotBefore` is the index
-   * of the node's previous snapshot, or 0.
+   * A step that changed `node` is over. All other facts about the step itself have come before. `snapshotBefore` is the
+   * index of the node's previous snapshot, or 0.
    */
   onStep: Fact<
     [node: NodeView, termBefore: number, commitBefore: number, appliedBefore: number, snapshotBefore: number]
@@ -122,8 +126,8 @@ export class Facts {
   /** The disk of `id` has durably removed the entries from `fromIndex` on, which had been durable. */
   onDurableCut: Fact<[id: NodeId, fromIndex: number]> = ignored;
   /**
-   * A node promises its vote. `Made`: its step returned the reply; the journal contains all that the reply waits for, durable
-   * or not. `Left`: the reply is sent. `madeAt` is the length of the journal when it was made.
+   * A node promises its vote. `Made`: its step returned the reply; the journal contains all that the reply waits for,
+   * durable or not. `Left`: the reply is sent. `madeAt` is the length of the journal when it was made.
    */
   onGrantMade: Fact<[node: NodeView, term: number, candidate: NodeId, journal: JournalView]> = ignored;
   onGrantLeft: Fact<[node: NodeView, term: number, candidate: NodeId, journal: JournalView, madeAt: number]> = ignored;
@@ -132,8 +136,8 @@ export class Facts {
   onAckLeft: Fact<[node: NodeView, term: number, matchIndex: number, journal: JournalView, madeAt: number]> = ignored;
 
   /**
-   * A chunk of the snapshot up to `index` reached `node`, which already had `had` pieces of that snapshot. The chunk starts
-   * after the first `offset` pieces.
+   * A chunk of the snapshot up to `index` reached `node`, which already had `had` pieces of that snapshot. The chunk
+   * starts after the first `offset` pieces.
    */
   onChunk: Fact<[node: NodeView, index: number, offset: number, had: number]> = ignored;
   /** A leader sent `to` a chunk of a snapshot. */
@@ -172,7 +176,9 @@ export class Facts {
 
   /** Messages from `from` to `to` are held back or lost from here on; `open`: they arrive again. */
   onLink: Fact<[from: NodeId, to: NodeId, open: boolean]> = ignored;
-  /** A fault other than a closed link, such as a pause or a slow disk, begins and lasts for `forUs`. 0: a momentary one. */
+  /**
+   * A fault other than a closed link, such as a pause or a slow disk, begins and lasts for `forUs`. 0: a momentary one.
+   */
   onTrouble: Fact<[forUs: Micros]> = ignored;
   /** A node handles no events until this time. */
   onPaused: Fact<[id: NodeId, untilUs: Micros]> = ignored;

@@ -299,7 +299,10 @@ export class Ghosts implements Partial<Facts> {
     else if (!placed.some((each) => each.prefixHash === prefixHash)) placed.push(added);
   }
 
-  /** If the log does not show configurations, they become known when a node adopts them, which can be after their commit. */
+  /**
+   * If the log does not show configurations, they become known when a node adopts them, which can be after their
+   * commit.
+   */
   onConfiguration(node: NodeView): void {
     const { configuration, log } = node;
     const { index } = configuration;
@@ -331,8 +334,8 @@ export class Ghosts implements Partial<Facts> {
   }
 
   /**
-   * A leader that continues after a restart uses the indexes of the entries that it has lost again. This is correct only if no
-   * other node has received these entries.
+   * A leader that continues after a restart uses the indexes of the entries that it has lost again. This is correct
+   * only if no other node has received these entries.
    */
   private forgetLost({ currentTerm, log: { lastIndex } }: NodeView): void {
     const isKnown = (index: number): boolean =>

@@ -23,7 +23,10 @@ export const goals: readonly GoalGroupClass[] = [
 const NO_GHOSTS = new Ghosts({ nowUs: 0, event: 0, cause: 0 }, () => {});
 const NONE_REACHED = Object.fromEntries(goals.flatMap((Group) => Object.entries(new Group(NO_GHOSTS).reached)));
 
-/** How often a run has reached each goal, in the order of `goals`. Copying `NONE_REACHED` is faster than building an object. */
+/**
+ * How often a run has reached each goal, in the order of `goals`. Copying `NONE_REACHED` is faster than building an
+ * object.
+ */
 export function allGoals(groups: readonly GoalGroup[]): GoalGroup['reached'] {
   const counts = { ...NONE_REACHED };
   for (const { reached } of groups) {

@@ -1,6 +1,6 @@
 /**
- * Inspects a run of any system that has a `NodeContract`: with all checkers and goals that its contract allows. Checkers that
- * need parts that the system does not describe are off, and `checkersOf` lists them.
+ * Inspects a run of any system that has a `NodeContract`: with all checkers and goals that its contract allows.
+ * Checkers that need parts that the system does not describe are off, and `checkersOf` lists them.
  */
 import type { Moment, Observer } from '../kernel/observer.ts';
 import type { Micros } from '../protocol.ts';
@@ -54,7 +54,9 @@ export interface Timing {
   readonly preVote: boolean;
   /** Whether a leader steps down that does not hear from a majority (dissertation §6.2). */
   readonly checkQuorum: boolean;
-  /** How soon there is a leader again if the last one can reach a majority. Absent: after very many election timeouts. */
+  /**
+   * How soon there is a leader again if the last one can reach a majority. Absent: after very many election timeouts.
+   */
   readonly leaderWithinUs?: Micros;
 }
 
@@ -105,8 +107,8 @@ interface CheckerEntry {
 const STABLE_HEARTBEATS = 4;
 
 /**
- * After this many election timeouts without trouble, a correct cluster has a leader, except with a probability below 1e-12. With
- * PreVote it takes fewer than without.
+ * After this many election timeouts without trouble, a correct cluster has a leader, except with a probability below
+ * 1e-12. With PreVote it takes fewer than without.
  */
 const LONG_SPAN = 40;
 const LONGER_SPAN = 120;
@@ -197,7 +199,8 @@ function checksOf(contract: NodeContract, timing: Timing, moment: Moment): Check
       },
   );
   const checks = new Checks({ moment, checkers, goals, gauges: [LeadershipGauge] });
-  // These are created too, because facts are told faster if all runs of a system have the same listeners (`tellers.ts`).
+  // These are created too, because facts are told faster if all runs of a system have the same listeners
+  // (`tellers.ts`).
   for (const name of off) checks.stop(name);
   return checks;
 }

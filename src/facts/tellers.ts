@@ -1,9 +1,10 @@
 /**
  * Creates tellers. A teller has one method for each fact, which calls its listeners one after the other.
  *
- * V8 optimises a call only if it always reaches the same function. In a loop over listeners, a single call would reach all
- * of them. So this file generates a class in which each listener has a call of its own. All runs with the same kinds of
- * listeners share that class. Where generated code is forbidden, as in the page of a run, the methods are loops.
+ * V8 optimises a call only if it always reaches the same function. In a loop over listeners, a single call would reach
+ * all of them. So this file generates a class in which each listener has a call of its own. All runs with the same
+ * kinds of listeners share that class. Where generated code is forbidden, as in the page of a run, the methods are
+ * loops.
  */
 import { Facts } from './facts.ts';
 
@@ -48,8 +49,8 @@ export function tellerOf(listeners: readonly Listener[], onThrow: OnThrow): Tell
 }
 
 /**
- * Listeners of the same kind hear the same facts. The kind of a plain object is the names of these facts. The kind of an instance
- * is its class, so it must not have facts as properties of its own.
+ * Listeners of the same kind hear the same facts. The kind of a plain object is the names of these facts. The kind of
+ * an instance is its class, so it must not have facts as properties of its own.
  */
 function kindOf(listener: Listener): unknown {
   const { constructor } = listener;

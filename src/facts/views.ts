@@ -1,6 +1,6 @@
 /**
- * What facts speak of: nodes, logs, configurations, snapshots, journals and requests, as checkers see them. All of these
- * views are shared by reference. Read them, and keep no copy of a value that may change.
+ * What facts speak of: nodes, logs, configurations, snapshots, journals and requests, as checkers see them. All of
+ * these views are shared by reference. Read them, and keep no copy of a value that may change.
  *
  * Log prefixes are compared by a chained 32-bit hash: `prefixHash(i) = hashWords(prefixHash(i - 1), hash of entry i)`.
  */
@@ -10,8 +10,8 @@ import type { Micros, NodeId } from '../protocol.ts';
 export type Role = 'follower' | 'candidate' | 'leader';
 
 /**
- * A log with entries from `firstIndex` to `lastIndex`; earlier ones have been compacted. Index 0 stands for the empty log,
- * of term 0. The methods accept indexes from `firstIndex - 1` to `lastIndex`.
+ * A log with entries from `firstIndex` to `lastIndex`; earlier ones have been compacted. Index 0 stands for the empty
+ * log, of term 0. The methods accept indexes from `firstIndex - 1` to `lastIndex`.
  */
 export interface LogView {
   readonly firstIndex: number;
@@ -52,22 +52,27 @@ export interface NodeView {
   readonly leader: NodeId | null;
   readonly commitIndex: number;
   readonly lastApplied: number;
-  /** The log in memory, as far as facts have described it: before `onTruncate` and `onAppend` it is still the old log. */
+  /**
+   * The log in memory, as far as facts have described it: before `onTruncate` and `onAppend` it is still the old log.
+   */
   readonly log: LogView;
   /**
-   * The newest configuration in that log, or else the snapshot's. It is read from the log, not taken from the node, unless the
-   * log does not show configurations.
+   * The newest configuration in that log, or else the snapshot's. It is read from the log, not taken from the node,
+   * unless the log does not show configurations.
    */
   readonly configuration: ConfigurationView;
   /**
-   * The configuration that the node used until this step. Null if the log shows configurations, because they take effect at once.
-   * Otherwise the step may have committed entries with either of the two.
+   * The configuration that the node used until this step. Null if the log shows configurations, because they take
+   * effect at once. Otherwise the step may have committed entries with either of the two.
    */
   readonly replaced: ConfigurationView | null;
   /** The last snapshot that the node has taken or installed. */
   readonly snapshot: SnapshotView | null;
   readonly journal: JournalView;
-  /** Of a leader: to how many followers it sends one message at a time, because it does not know whether their logs match. */
+  /**
+   * Of a leader: to how many followers it sends one message at a time, because it does not know whether their logs
+   * match.
+   */
   readonly probed: number;
   /** Of a leader: to how many followers it sends a snapshot. */
   readonly installing: number;
@@ -84,8 +89,9 @@ export interface JournalView {
   /** The log that the journal contains, durable or not. */
   readonly log: LogView;
   /**
-   * The length of the journal just after the entry at `index` of `log` was written. The entry is durable once `durableLength`
-   * reaches it. For `firstIndex - 1`, this is about the record that replaced the earlier entries. 0 for index 0.
+   * The length of the journal just after the entry at `index` of `log` was written. The entry is durable once
+   * `durableLength` reaches it. For `firstIndex - 1`, this is about the record that replaced the earlier entries. 0 for
+   * index 0.
    */
   positionOf(index: number): number;
   /** The lowest durable entry that a record will remove once it is durable; Infinity if there is none. */
@@ -103,8 +109,8 @@ export interface RoleChange {
   readonly from: Role;
   readonly fromTerm: number;
   /**
-   * Of a leader that steps down: for how long, by its own clock, it had not heard from a majority of its voters. It counts as
-   * heard itself, as do all followers when it was elected and new ones when they joined. Otherwise 0.
+   * Of a leader that steps down: for how long, by its own clock, it had not heard from a majority of its voters. It
+   * counts as heard itself, as do all followers when it was elected and new ones when they joined. Otherwise 0.
    */
   readonly withoutQuorumUs: Micros;
 }
@@ -128,8 +134,8 @@ export interface Asked {
   /** The operation as a history records it; null if histories do not record it. */
   readonly call: Call | null;
   /**
-   * What holds when a node acknowledges this request of an operator. Null or absent: it is another request, or its effect
-   * is not checked.
+   * What holds when a node acknowledges this request of an operator. Null or absent: it is another request, or its
+   * effect is not checked.
    */
   readonly wanted?: Wanted | null;
 }

@@ -39,7 +39,8 @@ export function readCase(file: string, systems: readonly System[], json: unknown
   const advice =
     unknown?.value === 'maelstrom'
       ? 'This case belongs to a program. Add --system maelstrom:FILE, with the program of its nodes.'
-      : 'If the case belongs to your own system or library, add --system with a file (FILE.js, FILE.so) or a program ("pipe:COMMAND").';
+      : 'If the case belongs to your own system or library, add --system with a file (FILE.js, ' +
+        'FILE.so) or a program ("pipe:COMMAND").';
   throw usageError(
     [
       ...lines,

@@ -42,7 +42,8 @@ export function kindOfPath(path: string): PathKind {
 export function unreadable(path: string, error: unknown): CliError {
   const isMissing = error instanceof Error && 'code' in error && error.code === 'ENOENT';
   return usageError(
-    `${printable(path)}: ${isMissing ? 'there is no such file or folder' : `can't be read (${printable(reasonOf(error))})`}`,
+    `${printable(path)}: ` +
+      `${isMissing ? 'there is no such file or folder' : `can't be read (${printable(reasonOf(error))})`}`,
   );
 }
 

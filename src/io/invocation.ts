@@ -25,7 +25,10 @@ export function flag(name: string, value: string | number | undefined): readonly
   return value === undefined ? [] : [name, value];
 }
 
-/** Returns a path for messages: relative if it is inside the current directory, otherwise unchanged. It can be a value of `--system`. */
+/**
+ * Returns a path for messages: relative if it is inside the current directory, otherwise unchanged. It can be a value
+ * of `--system`.
+ */
 export function shown(path: string): string {
   if (path.startsWith(MAELSTROM)) return `${MAELSTROM}${shown(path.slice(MAELSTROM.length))}`;
   const near = relative(process.cwd(), path);

@@ -1,4 +1,6 @@
-/** Finds the files of this package, whether this code runs from a bundle, from the compiler's output or from its source. */
+/**
+ * Finds the files of this package, whether this code runs from a bundle, from the compiler's output or from its source.
+ */
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 

@@ -48,8 +48,9 @@ export class NodeClock {
 }
 
 /**
- * Returns the same integer, in the form that V8 stores directly in a field. Some results of arithmetic are floating-point
- * numbers for V8 although they are whole. Once a field has held one, each object needs a separate allocation for this field.
+ * Returns the same integer, in the form that V8 stores directly in a field. Some results of arithmetic are
+ * floating-point numbers for V8 although they are whole. Once a field has held one, each object needs a separate
+ * allocation for this field.
  */
 function unboxed(integer: number): number {
   return Math.trunc(integer);

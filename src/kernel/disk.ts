@@ -76,8 +76,8 @@ export class Disk {
   /** The length of the journal that the running sync makes durable. 0 if none is running. */
   private runningLength = 0;
   /**
-   * When the running sync ends; null while it is postponed. Queue entries with another time belong to an earlier life of
-   * the node.
+   * When the running sync ends; null while it is postponed. Queue entries with another time belong to an earlier life
+   * of the node.
    */
   private endsUs: Micros | null = -1;
   /** The event that caused the sync that a stall holds. */
@@ -177,7 +177,9 @@ export class Disk {
     return this.startSync(nowUs);
   }
 
-  /** Delays the end of a sync that ends now until `resume`, because its node is paused. Returns whether there is one. */
+  /**
+   * Delays the end of a sync that ends now until `resume`, because its node is paused. Returns whether there is one.
+   */
   postpone(nowUs: Micros): boolean {
     if (!this.isDue(nowUs)) return false;
     this.endsUs = null;

@@ -178,8 +178,8 @@ export class Simulator {
   }
 
   /**
-   * Called if the next queue entry must wait. Injects the timed fault that comes before it, or else stops at `untilUs` or at
-   * the end of the run. Returns true if it stops.
+   * Called if the next queue entry must wait. Injects the timed fault that comes before it, or else stops at `untilUs`
+   * or at the end of the run. Returns true if it stops.
    */
   private interrupt(untilUs: Micros): boolean {
     const { world, endUs } = this;

@@ -38,7 +38,8 @@ function makeFolder(): string {
     return mkdtempSync(join(tmpdir(), 'whitewater-'));
   } catch (error) {
     throw failure(
-      `${tmpdir()}: can't create a folder for compiled files (${reasonOf(error)}); choose another folder with the variable TMPDIR`,
+      `${tmpdir()}: can't create a folder for compiled files (${reasonOf(error)}); ` +
+        'choose another folder with the variable TMPDIR',
     );
   }
 }

@@ -17,7 +17,8 @@ export async function loadModel(file: string, given: string): Promise<HistoryMod
   const machine = exportedModel(await importModuleOfUser(file, name));
   if (machine === null) {
     throw usageError(
-      `${printable(name)}: the module must export a model, as its default or as \`model\`: an object with \`initial\` and a function \`step(state, { f, value }, output, isOpen)\``,
+      `${printable(name)}: the module must export a model, as its default or as \`model\`: ` +
+        `an object with \`initial\` and a function \`step(state, { f, value }, output, isOpen)\``,
     );
   }
   const model = searchedModel(machine, null);

@@ -12,10 +12,16 @@ import { strippedModule } from './stripped-module.ts';
 import type { Subject } from '../cli/runs/subject.ts';
 import { systemSource } from './systems.ts';
 
-/** The maximum size of a WebAssembly module, without debug information. Browsers refuse to run much larger ones without a delay. */
+/**
+ * The maximum size of a WebAssembly module, without debug information. Browsers refuse to run much larger ones without
+ * a delay.
+ */
 const MOST_MB = 4;
 
-/** `words` select the run on a command line, and `violations` are those of the run. Returns no code if the page could not run it. */
+/**
+ * `words` select the run on a command line, and `violations` are those of the run. Returns no code if the page could
+ * not run it.
+ */
 export function ownCode(
   { isRepeatable = true }: System,
   words: Subject['words'],

@@ -70,7 +70,8 @@ function builtFor(target: string): ProgramLoadError {
 function checkInterpreter(firstLine: string): void {
   if (firstLine.endsWith('\r')) {
     throw new ProgramLoadError(
-      "its first line ends with a Windows line break, so its interpreter can't be found; convert it with: perl -pi -e 's/\\r$//' FILE",
+      "its first line ends with a Windows line break, so its interpreter can't be found; " +
+        "convert it with: perl -pi -e 's/\\r$//' FILE",
     );
   }
   const [, interpreter] = /^#!\s*(\/\S+)/.exec(firstLine) ?? [];

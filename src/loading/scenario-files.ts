@@ -38,7 +38,8 @@ export async function loadScenario(which: string): Promise<NamedScenario> {
   if (names.includes(which)) return loadBuiltIn(which);
   const own = existsSync(`${which}.ts`) ? `, or a file of your own: ./${which}.ts` : '';
   throw usageError(
-    `there is no scenario ${printable(which)}; ${suggestion(which, names)}${own}\n(For a scenario of your own, give the path of its file, such as ./my-scenario.ts)`,
+    `there is no scenario ${printable(which)}; ${suggestion(which, names)}${own}\n` +
+      '(For a scenario of your own, give the path of its file, such as ./my-scenario.ts)',
   );
 }
 
@@ -57,7 +58,8 @@ function named(module: unknown, name: string, file: string): NamedScenario {
   const exported = member(module, 'default');
   if (isScenario(exported)) return { name: exported.name ?? name, scenario: exported };
   throw usageError(
-    `${file}: the default export is not a scenario; write: export default scenario({ title, source, play(world) { … } })`,
+    `${file}: the default export is not a scenario; write: ` +
+      'export default scenario({ title, source, play(world) { … } })',
   );
 }
 

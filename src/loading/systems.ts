@@ -40,7 +40,8 @@ export async function loadSystem(source: SystemSource): Promise<System> {
     systems().map(({ name }) => name),
   );
   throw usageError(
-    `--system ${source.name}: no such system; ${hint} (for a system of your own, give the path of its file, such as ./my-system.ts)`,
+    `--system ${source.name}: no such system; ` +
+      `${hint} (for a system of your own, give the path of its file, such as ./my-system.ts)`,
   );
 }
 
@@ -89,7 +90,8 @@ async function loadPiped(given: string): Promise<System> {
 
 const PROGRAM_LOOP: LoopAdvice = {
   text:
-    'All goroutines and callbacks of a node share one thread, so a loop that waits for another one must sleep: call time.Sleep in Go, ' +
+    'All goroutines and callbacks of a node share one thread, so a loop that waits for another one must sleep: ' +
+    'call time.Sleep in Go, ' +
     'or await a timer in JavaScript',
   source: 'docs/maelstrom.md, messages about the node',
 };

@@ -10,7 +10,8 @@ import { syncBuiltinESMExports } from 'node:module';
 export class ImpureError extends Error {
   constructor(what: string) {
     super(
-      `${what} was used in a run, so the run can't be repeated: take the time from events and random numbers from the world`,
+      `${what} was used in a run, so the run can't be repeated: ` +
+        'take the time from events and random numbers from the world',
     );
     this.name = 'ImpureError';
   }
@@ -50,8 +51,8 @@ export function trapped<T>(body: () => T): T {
 }
 
 /**
- * Runs a part of a trapped body without the trap. Only for code that runs foreign systems, whose answers depend only on what they
- * are asked.
+ * Runs a part of a trapped body without the trap. Only for code that runs foreign systems, whose answers depend only on
+ * what they are asked.
  */
 export function untrapped<T>(body: () => T): T {
   if (undos.length === 0) return body();

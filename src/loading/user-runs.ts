@@ -1,6 +1,6 @@
 /**
- * Errors of the user's code in runs. They say where in this code they occurred, and code that never returns is ended: Node.js can
- * interrupt a script from outside, with everything that the script has called.
+ * Errors of the user's code in runs. They say where in this code they occurred, and code that never returns is ended:
+ * Node.js can interrupt a script from outside, with everything that the script has called.
  */
 import { Script } from 'node:vm';
 import { EndlessLoop, setTimeLimit } from '../run/time-limit.ts';

@@ -54,7 +54,10 @@ function fileLine(result: HistoryResult, paint: Paint): string {
   const without = operations - judged;
   const left = without === 0 ? '' : ` (${grouped(without)} of them failed or read nothing definite, and are ignored)`;
   const how = paint.dim([format, model, level].filter((part) => part !== null).join(', '));
-  return `${paint.bold(word)}  ${printable(file)}: ${counted(operations, 'operation')}${left}, ${wallSeconds.toFixed(3)} s  ${how}`;
+  return (
+    `${paint.bold(word)}  ${printable(file)}: ` +
+    `${counted(operations, 'operation')}${left}, ${wallSeconds.toFixed(3)} s  ${how}`
+  );
 }
 
 function unknownLines(
@@ -153,7 +156,8 @@ function meaning(counterexample: ShownCounterexample, result: HistoryResult): st
     context === 0 ? `These ${grouped(count)} operations${where}` : `${grouped(count)} of these operations${where}`;
   const sentence =
     count === 1
-      ? `The answer to ${context === 0 ? 'this operation' : 'one of these operations'}${where} violates the level ${level ?? ''}`
+      ? `The answer to ${context === 0 ? 'this operation' : 'one of these operations'}${where} ` +
+        `violates the level ${level ?? ''}`
       : `${which} have no order that the level ${level ?? ''} allows`;
   const minimal = isMinimal
     ? count === 1

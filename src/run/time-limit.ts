@@ -1,6 +1,6 @@
 /**
- * The limit of time for code of a system that never returns. A run has no clock, so the command line sets the limit. Without it,
- * such a run never ends.
+ * The limit of time for code of a system that never returns. A run has no clock, so the command line sets the limit.
+ * Without it, such a run never ends.
  */
 
 /** Code of the system did not return. Only an endless loop takes that long. */

@@ -1,6 +1,6 @@
 /**
- * The virtual machine of one process. Its owner says what time it is before each call of the process, and executes what the
- * process requests.
+ * The virtual machine of one process. Its owner says what time it is before each call of the process, and executes what
+ * the process requests.
  */
 import type { Micros } from '../protocol.ts';
 import { mix32, wordsFrom } from '../base/random.ts';

@@ -1,8 +1,9 @@
 /**
- * The interface between a program with threads and timers of its own, and the virtual machine that it runs on. Types only.
+ * The interface between a program with threads and timers of its own, and the virtual machine that it runs on. Types
+ * only.
  *
- * A process runs only while one of its methods is called, and the call returns when all of its threads wait for something. The
- * same state of the machine and the same calls always produce the same run.
+ * A process runs only while one of its methods is called, and the call returns when all of its threads wait for
+ * something. The same state of the machine and the same calls always produce the same run.
  */
 import type { Micros } from '../protocol.ts';
 import type { Files } from './files/files.ts';
@@ -22,7 +23,9 @@ export interface Process {
   readonly wakeAtUs: Micros;
   /** Null: the process is running. */
   readonly exitCode: number | null;
-  /** The machine has crashed, or the run is over. Optional: releases resources that the garbage collector can't free. */
+  /**
+   * The machine has crashed, or the run is over. Optional: releases resources that the garbage collector can't free.
+   */
   stop?(): void;
 }
 
@@ -33,8 +36,8 @@ export interface Machine {
   readonly environment: Readonly<Record<string, string>>;
   readonly files: Files;
   /**
-   * Nanoseconds since the start of the run. The clock advances a little with each call, so that no two times are equal, and a loop
-   * that waits for a time ends.
+   * Nanoseconds since the start of the run. The clock advances a little with each call, so that no two times are equal,
+   * and a loop that waits for a time ends.
    */
   monotonicNs(): number;
   /** Nanoseconds since 1970. It advances in the same way. */
@@ -49,7 +52,9 @@ export interface Machine {
   syncAndWait(): void;
 }
 
-/** A process can't continue because of its own mistake, such as an error that it does not catch. The message says which. */
+/**
+ * A process can't continue because of its own mistake, such as an error that it does not catch. The message says which.
+ */
 export class ProgramError extends Error {
   override readonly name = 'ProgramError';
 }

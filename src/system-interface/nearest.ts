@@ -26,7 +26,10 @@ export function suggestion(name: string, known: readonly string[]): string {
   const near = nearest(name, known);
   if (near.length > 0) return `did you mean ${enumerated(near, 'or')}?`;
   if (known.length === 0) return 'there are none';
-  return `there ${known.length === 1 ? 'is' : 'are'} ${known.slice(0, 40).join(', ')}${known.length > 40 ? ', ...' : ''}`;
+  return (
+    `there ${known.length === 1 ? 'is' : 'are'} ` +
+    `${known.slice(0, 40).join(', ')}${known.length > 40 ? ', ...' : ''}`
+  );
 }
 
 /**

@@ -57,8 +57,8 @@ export interface System<V extends Vocabulary = Vocabulary> {
   /** The lowest number that a node can have. Default: 1. */
   readonly firstNode?: NodeId;
   /**
-   * Nodes that are not part of the system under test, such as a store that its nodes use. Faults do not affect them or their links,
-   * and clients do not ask them. Absent: none.
+   * Nodes that are not part of the system under test, such as a store that its nodes use. Faults do not affect them or
+   * their links, and clients do not ask them. Absent: none.
    */
   services?(settings: V['settings']): readonly NodeId[];
   /** Parses the settings of the protocol in a plan (`plan.settings`). */
@@ -371,7 +371,9 @@ export interface Profile<V extends Vocabulary = Vocabulary> {
   readonly swarm?: Partial<SystemSwarm<V>>;
 }
 
-/** What profiles turn on and off: each name under which a type of fault is drawn, settings of the world, and attacks. */
+/**
+ * What profiles turn on and off: each name under which a type of fault is drawn, settings of the world, and attacks.
+ */
 export type FaultKind =
   | DrawnKind
   | 'loss'

@@ -1,4 +1,5 @@
-// A small campaign that finds a violation and makes its pages. The tests of a file share one, which runs when the first of them asks for it.
+// A small campaign that finds a violation and makes its pages. The tests of a file share one, which runs when the first
+// of them asks for it.
 
 import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,6 @@
-// Runs the compiled program from the root of the repository. `whitewater` calls it in this process, which is quick; `spawned` and `start`
-// start dist/cli/main.js as a process of its own, for tests of signals, crashes and code that ends the program.
+// Runs the compiled program from the root of the repository. `whitewater` calls it in this process, which is quick;
+// `spawned` and `start` start dist/cli/main.js as a process of its own, for tests of signals, crashes and code that
+// ends the program.
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { Console } from 'node:console';
@@ -29,7 +30,9 @@ export interface Ended {
   readonly histories: readonly HistoryResult[];
 }
 
-/** Runs the program with these arguments in this process, and resolves when it has ended. Calls run one after the other. */
+/**
+ * Runs the program with these arguments in this process, and resolves when it has ended. Calls run one after the other.
+ */
 export async function whitewater(...args: readonly string[]): Promise<Ended> {
   const run = lastCall.then(async () => inThisProcess(args));
   lastCall = run.catch(() => undefined);
@@ -38,7 +41,10 @@ export async function whitewater(...args: readonly string[]): Promise<Ended> {
 
 let lastCall: Promise<unknown> = Promise.resolve();
 
-/** Standard output, the exit code and the global console belong to the whole process, so they are taken over for one call and then restored. */
+/**
+ * Standard output, the exit code and the global console belong to the whole process, so they are taken over for one
+ * call and then restored.
+ */
 async function inThisProcess(args: readonly string[]): Promise<Ended> {
   const { main: run } = (await import('../../dist/cli/program.js')) as {
     readonly main: (argv: readonly string[]) => Promise<number>;

@@ -1,4 +1,5 @@
-// What a protocol gets that only describes its nodes: all checkers that its description allows, goals, explanations and the page.
+// What a protocol gets that only describes its nodes: all checkers that its description allows, goals, explanations and
+// the page.
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';

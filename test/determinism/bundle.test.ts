@@ -1,4 +1,5 @@
-// The build rewrites its bundles (scripts/constants.mjs, scripts/small-bytecode.mjs). That must not change what the program does.
+// The build rewrites its bundles (scripts/constants.mjs, scripts/small-bytecode.mjs). That must not change what the
+// program does.
 
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
-// Raft's golden digests: the first seeds of its default profile, each run twice. `npm run golden:update` rewrites the file, and the
-// commit says why.
+// Raft's golden digests: the first seeds of its default profile, each run twice. `npm run golden:update` rewrites the
+// file, and the commit says why.
 
 import { describe, expect, test } from 'vitest';
 import { assert } from '../../src/base/assert.ts';

@@ -1,6 +1,6 @@
-// The kernel's golden digests: runs of the register under every kind of fault. Neither the register nor its storm is drawn by
-// anything that changes often, so a digest that differs means that the kernel has changed. `npm run golden:update` rewrites the
-// file; the commit says why.
+// The kernel's golden digests: runs of the register under every kind of fault. Neither the register nor its storm is
+// drawn by anything that changes often, so a digest that differs means that the kernel has changed.
+// `npm run golden:update` rewrites the file; the commit says why.
 
 import { describe, expect, test } from 'vitest';
 import { assert } from '../../src/base/assert.ts';

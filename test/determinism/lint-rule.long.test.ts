@@ -1,5 +1,5 @@
-// The linter refuses whatever would make a run depend on more than its Case. The snippets are judged by the project's own
-// configuration, as if they stood in src; only the rules that need types are off, for a snippet is in no program.
+// The linter refuses whatever would make a run depend on more than its Case. The snippets are judged by the project's
+// own configuration, as if they stood in src; only the rules that need types are off, for a snippet is in no program.
 
 import { fileURLToPath } from 'node:url';
 import { ESLint } from 'eslint';

@@ -1,5 +1,5 @@
-// The work that the simulator does for each event. It does not depend on the machine, so it shows at once when events become more
-// expensive.
+// The work that the simulator does for each event. It does not depend on the machine, so it shows at once when events
+// become more expensive.
 
 import { expect, test } from 'vitest';
 import { at } from '../../src/base/assert.ts';
@@ -7,7 +7,9 @@ import { drawCase } from '../../src/run/plans/swarm.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 import { workPerEvent } from '../support/work.ts';
 
-/** Averages over the first seeds of the default profile. A change of these numbers needs a reason in the commit message. */
+/**
+ * Averages over the first seeds of the default profile. A change of these numbers needs a reason in the commit message.
+ */
 const COMMITTED = {
   'queue entries': 1.133,
   'steps of nodes': 0.651,
@@ -34,7 +36,8 @@ test('an event takes as much work as before', () => {
     return Math.abs(change) <= TOLERANCE
       ? []
       : [
-          `${name} per event: ${count.toFixed(3)} instead of ${before} (${change > 0 ? '+' : ''}${(100 * change).toFixed(0)} %)`,
+          `${name} per event: ` +
+            `${count.toFixed(3)} instead of ${before} (${change > 0 ? '+' : ''}${(100 * change).toFixed(0)} %)`,
         ];
   });
   expect(

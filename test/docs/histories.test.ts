@@ -1,4 +1,5 @@
-// The examples in the documentation of check-history: every kind of file can be read, the report is the quoted one, and the model of your own works.
+// The examples in the documentation of check-history: every kind of file can be read, the report is the quoted one, and
+// the model of your own works.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

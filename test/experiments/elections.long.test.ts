@@ -10,7 +10,8 @@ import { ascending, meanOf } from '../../src/experiments/statistics.ts';
 import { trials, WORLD } from '../support/election-trials.ts';
 
 describe('split votes', () => {
-  // All timers start at one moment but for the way of the heartbeat, so timeouts are long beside it; disks take no time.
+  // All timers start at one moment but for the way of the heartbeat, so timeouts are long beside it; disks take no
+  // time.
   const spreadUs = 100_000;
   const worldOf = (latency: number): ExperimentWorld => ({
     nodes: 5,

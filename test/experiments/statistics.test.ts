@@ -34,7 +34,8 @@ describe('figures of a sample', () => {
 
 describe('how far two samples of one kind differ', () => {
   test('is counted exactly where one can count it by hand', () => {
-    // Of one own value and one other, either is the lower one with a chance of a half; of 19 others below the greatest 19 of 20.
+    // Of one own value and one other, either is the lower one with a chance of a half; of 19 others below the greatest
+    // 19 of 20.
     expect(ranksBelow(1, 1, 1, 0.9)).toEqual({ low: 0, high: 1 });
     expect(ranksBelow(1, 19, 19, 0.89)).toEqual({ low: 1, high: 1 });
     expect(ranksBelow(1, 19, 19, 0.95)).toEqual({ low: 0, high: 1 });

@@ -1,5 +1,5 @@
-// The situations of a Raft cluster: what makes a new one, and what does not; and that keeping account of changes tells the same as
-// looking at all nodes anew after each event.
+// The situations of a Raft cluster: what makes a new one, and what does not; and that keeping account of changes tells
+// the same as looking at all nodes anew after each event.
 
 import { describe, expect, test } from 'vitest';
 import { at, present } from '../../src/base/assert.ts';

@@ -1,4 +1,6 @@
-/** Goals of snapshots, membership, sessions and reads; those of elections, replication and crashes are in goals.test.ts. */
+/**
+ * Goals of snapshots, membership, sessions and reads; those of elections, replication and crashes are in goals.test.ts.
+ */
 import { expect, test } from 'vitest';
 import { goals } from '../../src/facts/goals.ts';
 import { asks, configuration, type FakeNode, History } from '../support/history.ts';

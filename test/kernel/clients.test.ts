@@ -22,7 +22,9 @@ interface Scene {
 const ok: Answering = (request) => ({ type: 'reply', request, answer: { type: 'ok', result: `r${request}` } });
 const silent: Answering = () => null;
 
-/** Clients of two nodes that answer as they are told. One client pauses 1 ms between operations; journeys take 10 us. */
+/**
+ * Clients of two nodes that answer as they are told. One client pauses 1 ms between operations; journeys take 10 us.
+ */
 function serve(answering: Answering, scene: Scene = {}): Played {
   const { workload = {}, script = counting, operator, probes = [], faults = [], calmUs = 0, choices } = scene;
   const operated = operator === undefined ? {} : { operator: () => operator };
@@ -180,7 +182,10 @@ describe('a client in an open loop', () => {
   });
 });
 
-/** Answers in the words of a script: `fail: no`, `unknown`, `redirect`, nothing for `silence`, otherwise ok with what was asked. */
+/**
+ * Answers in the words of a script: `fail: no`, `unknown`, `redirect`, nothing for `silence`, otherwise ok with what
+ * was asked.
+ */
 function saying(answers: readonly string[]): Answering {
   let asked = 0;
   return (request, _node, command) => {

@@ -170,7 +170,9 @@ describe('a FIFO link', () => {
 });
 
 describe('a bulk message', () => {
-  /** Node 1 sends a big message (twelve bytes, 12 ms at this bandwidth) and at once a small one, then the same again. */
+  /**
+   * Node 1 sends a big message (twelve bytes, 12 ms at this bandwidth) and at once a small one, then the same again.
+   */
   function sent(network: Partial<NetworkSettings>): readonly (readonly [number, string])[] {
     const faults: Fault[] = [1000, 1001].map((at) => ({ at, type: 'request', node: 1, command: null }));
     return arrivals(

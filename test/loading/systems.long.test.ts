@@ -1,4 +1,5 @@
-// A system of the user's own, loaded by every worker; and what becomes of one that misbehaves: a finding, never a crash.
+// A system of the user's own, loaded by every worker; and what becomes of one that misbehaves: a finding, never a
+// crash.
 
 import { describe, expect, test } from 'vitest';
 import { firstFound, folder, printed, whitewater } from '../cli/program.ts';

@@ -1,4 +1,5 @@
-// The page of a user's own system in a real browser: it shows the recording, and continues the run with the code of the system.
+// The page of a user's own system in a real browser: it shows the recording, and continues the run with the code of the
+// system.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
-// The page of a run in a real browser: it loads without messages, shows the run of the command line, moves through time, continues a run
-// with a change, and shows everything in a case as text. Screenshots are in reports/screenshots/.
+// The page of a run in a real browser: it loads without messages, shows the run of the command line, moves through
+// time, continues a run with a change, and shows everything in a case as text. Screenshots are in reports/screenshots/.
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,5 @@
-// Ongaro's dissertation: CheckQuorum (§6.2) and ignoring requests for votes while a leader is heard (§4.2.3), a test for
-// each sentence that a single node can keep or break.
+// Ongaro's dissertation: CheckQuorum (§6.2) and ignoring requests for votes while a leader is heard (§4.2.3), a test
+// for each sentence that a single node can keep or break.
 import { describe, expect, test } from 'vitest';
 import {
   appendEntries,

@@ -1,5 +1,5 @@
-// Raft §8 and dissertation §6.3: client sessions make a repeated operation take effect once; a test for each sentence that a
-// few nodes can keep or break. How a node answers a client at all is in replication.test.ts.
+// Raft §8 and dissertation §6.3: client sessions make a repeated operation take effect once; a test for each sentence
+// that a few nodes can keep or break. How a node answers a client at all is in replication.test.ts.
 import { describe, expect, test } from 'vitest';
 import { get, inSession, openSession, takeSnapshot } from '../../src/debug/scenario/commands.ts';
 import { rules, type Rules } from '../../src/systems/raft/node/rules.ts';

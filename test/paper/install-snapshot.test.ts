@@ -1,5 +1,5 @@
-// Raft §7, Fig. 13: the leader sends a snapshot to who lacks what its log does not hold any more; a test for each sentence
-// that a few nodes can keep or break.
+// Raft §7, Fig. 13: the leader sends a snapshot to who lacks what its log does not hold any more; a test for each
+// sentence that a few nodes can keep or break.
 import { describe, expect, test } from 'vitest';
 import { takeSnapshot } from '../../src/debug/scenario/commands.ts';
 import {

@@ -1,5 +1,5 @@
-// Raft §6 and dissertation §4.3: from any set of voters to any other, by way of a configuration in which both have their
-// say.
+// Raft §6 and dissertation §4.3: from any set of voters to any other, by way of a configuration in which both have
+// their say.
 import { expect, test } from 'vitest';
 import { changeVoters } from '../../src/debug/scenario/commands.ts';
 import type { Configuration } from '../../src/consensus/log/configuration.ts';

@@ -1,5 +1,5 @@
-// Dissertation §6.4.1: a leader that a quorum has heard lately serves reads without asking anybody, for as long as nobody
-// else can have been elected; and what voters must do for that.
+// Dissertation §6.4.1: a leader that a quorum has heard lately serves reads without asking anybody, for as long as
+// nobody else can have been elected; and what voters must do for that.
 import { describe, expect, test } from 'vitest';
 import { transferLeadership } from '../../src/debug/scenario/commands.ts';
 import { clientMutants } from '../../src/systems/raft/mutants/client-mutants.ts';

@@ -1,5 +1,5 @@
-// Raft §6 and dissertation ch. 4: cluster membership changes, a test for each sentence that a few nodes can keep or break.
-// Joint consensus has a file of its own.
+// Raft §6 and dissertation ch. 4: cluster membership changes, a test for each sentence that a few nodes can keep or
+// break. Joint consensus has a file of its own.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { addLearner, addVoter, changeVoters, promoteLearner, removeNode } from '../../src/debug/scenario/commands.ts';

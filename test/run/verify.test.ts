@@ -1,4 +1,5 @@
-// A run is a function of its Case: code that keeps or reads something else is found out, at the first event that differs.
+// A run is a function of its Case: code that keeps or reads something else is found out, at the first event that
+// differs.
 
 import { describe, expect, test } from 'vitest';
 import type { Protocol } from '../../src/protocol.ts';

@@ -1,4 +1,5 @@
-// Fifty campaigns, killed at random moments and resumed, some of them several times: each comes to the result of one that was not.
+// Fifty campaigns, killed at random moments and resumed, some of them several times: each comes to the result of one
+// that was not.
 
 import { expect, test } from 'vitest';
 import { folder, timeless, whitewater } from '../cli/program.ts';

@@ -1,4 +1,5 @@
-// Fifty campaigns over a queue whose workers and coordinator are killed at random moments: each comes to the undisturbed result. And many workers.
+// Fifty campaigns over a queue whose workers and coordinator are killed at random moments: each comes to the
+// undisturbed result. And many workers.
 
 import type { ChildProcess } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';

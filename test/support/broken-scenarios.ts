@@ -18,7 +18,10 @@ export interface BrokenRun {
   readonly cluster: ScenarioResult['clusters'][number];
 }
 
-/** The runs in which a scenario violates a rule under one of these mutants; without an argument, under any mutant that it names. */
+/**
+ * The runs in which a scenario violates a rule under one of these mutants; without an argument, under any mutant that
+ * it names.
+ */
 export async function brokenRuns(mutants?: readonly string[]): Promise<readonly BrokenRun[]> {
   const files = readdirSync(fileURLToPath(folder))
     .filter((file) => file.endsWith('.ts'))

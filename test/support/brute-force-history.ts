@@ -1,7 +1,7 @@
 /**
- * Judges a small history straight from the definition of each level (docs/levels.md): tries every order of the operations,
- * with any of the open ones among them. It shares nothing with what it is compared to but the models' `step`, and is for
- * histories of eight operations or so.
+ * Judges a small history straight from the definition of each level (docs/levels.md): tries every order of the
+ * operations, with any of the open ones among them. It shares nothing with what it is compared to but the models'
+ * `step`, and is for histories of eight operations or so.
  */
 import { at, present, unreachable } from '../../src/base/assert.ts';
 import type { History } from '../../src/history/judge/history.ts';
@@ -66,8 +66,8 @@ function isExplained(part: ValueHistory, model: ValueModel, level: Level): boole
 }
 
 /**
- * Whether there is an order of the operations, less any of the open ones, in which each stands behind those that must stand
- * `before` it.
+ * Whether there is an order of the operations, less any of the open ones, in which each stands behind those that must
+ * stand `before` it.
  */
 export function isOrderable(
   model: ValueModel,

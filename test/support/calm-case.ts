@@ -1,5 +1,6 @@
-// A drawn Case made calm, roughly: what its clients asked become faults of the times at which they asked, and of all that luck
-// had decided a part stays decided. Mostly another run, with faults of all kinds, triggers and timers that go by themselves.
+// A drawn Case made calm, roughly: what its clients asked become faults of the times at which they asked, and of all
+// that luck had decided a part stays decided. Mostly another run, with faults of all kinds, triggers and timers that go
+// by themselves.
 
 import { drive } from '../../src/kernel/drive.ts';
 import { recordedChoices } from '../../src/kernel/named-choices.ts';

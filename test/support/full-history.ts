@@ -1,6 +1,7 @@
 /**
- * What must hold over the whole history of a full storm, whatever happens: Raft Fig. 3 where logs are compacted, equal states
- * at equal indexes, no operation of a session twice, and no read that misses what was committed before it was asked for.
+ * What must hold over the whole history of a full storm, whatever happens: Raft Fig. 3 where logs are compacted, equal
+ * states at equal indexes, no operation of a session twice, and no read that misses what was committed before it was
+ * asked for.
  */
 import type { Answer, NodeId, RequestId } from '../../src/protocol.ts';
 import type { Request, Result } from '../../src/consensus/log/command.ts';

@@ -1,6 +1,7 @@
 /**
- * A storm (see `storm.ts`) over all that Raft can do: snapshots in chunks, changes of membership, sessions whose clients
- * ask again, reads in every way, leadership on its way to another. The clocks of all nodes show the same, so leases hold.
+ * A storm (see `storm.ts`) over all that Raft can do: snapshots in chunks, changes of membership, sessions whose
+ * clients ask again, reads in every way, leadership on its way to another. The clocks of all nodes show the same, so
+ * leases hold.
  */
 import { assert, at } from '../../src/base/assert.ts';
 import { hashWords } from '../../src/base/digest.ts';

@@ -1,4 +1,5 @@
-// Tests of the history checker with long and hard histories. `npm run test:all` runs few of them, `npm run test:histories` many.
+// Tests of the history checker with long and hard histories. `npm run test:all` runs few of them,
+// `npm run test:histories` many.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

@@ -39,8 +39,9 @@ export function runMaelstrom(
 }
 
 /**
- * A program with a small library, as users write it. `code` fills `on` with a handler for each type of message. A handler returns the
- * members of its reply, or throws an error, which may have a `code`. `rpc` sends a request, and waits for the reply without a timeout.
+ * A program with a small library, as users write it. `code` fills `on` with a handler for each type of message. A
+ * handler returns the members of its reply, or throws an error, which may have a `code`. `rpc` sends a request, and
+ * waits for the reply without a timeout.
  */
 export async function systemWith(code: string): Promise<System> {
   return systemOf(written({ 'node.cjs': programWith(code) }));

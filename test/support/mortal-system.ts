@@ -1,4 +1,5 @@
-// A system whose process is killed at a certain run, the first time that this run is reached: `kill -9` at the same point of every test.
+// A system whose process is killed at a certain run, the first time that this run is reached: `kill -9` at the same
+// point of every test.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

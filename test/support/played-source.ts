@@ -1,4 +1,5 @@
-// Plays the text of a scenario's file, as `scenario run FILE.ts` does: compiled, with `whitewater` standing for this program.
+// Plays the text of a scenario's file, as `scenario run FILE.ts` does: compiled, with `whitewater` standing for this
+// program.
 
 import { runInThisContext } from 'node:vm';
 import { transformSync } from 'esbuild';

@@ -1,6 +1,6 @@
 /**
- * A protocol that does what a test says, a calm Plan to vary, and an observer that writes down every call as a line: what
- * tests of the kernel are made of.
+ * A protocol that does what a test says, a calm Plan to vary, and an observer that writes down every call as a line:
+ * what tests of the kernel are made of.
  */
 import { digestJson } from '../../src/base/digest.ts';
 import { CalmChoices } from '../../src/kernel/calm-choices.ts';

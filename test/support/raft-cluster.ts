@@ -82,7 +82,9 @@ export function ready(options: NodeOptions): TestNode {
   return node;
 }
 
-/** Node 1 leads term 1; its log is a no-op, and three operations that make x `123`; all of it is committed and applied. */
+/**
+ * Node 1 leads term 1; its log is a no-op, and three operations that make x `123`; all of it is committed and applied.
+ */
 export function working(options: NodeOptions = {}): TestNode {
   const node = ready(options);
   for (const value of ['1', '2', '3']) node.request(Number(value), append(value));
@@ -102,7 +104,9 @@ export function heard({ state }: TestNode): AppendEntriesReply {
   return matched(state.currentTerm, 0, 0, state.round);
 }
 
-/** A follower of term 1, of voters 1, 2 and 3; its log holds a no-op and behind it these, none known to be committed. */
+/**
+ * A follower of term 1, of voters 1, 2 and 3; its log holds a no-op and behind it these, none known to be committed.
+ */
 export function holding(id: NodeId, ...commands: readonly Command[]): TestNode {
   const entries = [null, ...commands].map((command) => entry(1, command));
   const journal: JournalRecord[] = [{ type: 'hardState', term: 1, votedFor: null }];

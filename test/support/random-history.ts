@@ -1,7 +1,7 @@
 /**
- * Random small histories, as fast-check draws and shrinks them: a few clients call a store that mostly does what it should,
- * but now and then answers from an older state, forgets what it was told or makes an answer up. Shrinking takes steps
- * away and makes the store better.
+ * Random small histories, as fast-check draws and shrinks them: a few clients call a store that mostly does what it
+ * should, but now and then answers from an older state, forgets what it was told or makes an answer up. Shrinking takes
+ * steps away and makes the store better.
  */
 import fc from 'fast-check';
 import { at } from '../../src/base/assert.ts';

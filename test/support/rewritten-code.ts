@@ -1,4 +1,5 @@
-// A program with the constructs that scripts/small-bytecode.mjs rewrites, and with similar ones that it must leave alone.
+// A program with the constructs that scripts/small-bytecode.mjs rewrites, and with similar ones that it must leave
+// alone.
 
 import { assert } from '../../src/base/assert.ts';
 

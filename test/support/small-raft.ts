@@ -1,5 +1,6 @@
-// A second, small Raft, which shares no code with `src/`. It shows what a protocol gets that only describes its nodes: no snapshots,
-// no membership changes, reads through the log. `contract` is all that checkers, explanations and pictures know about it.
+// A second, small Raft, which shares no code with `src/`. It shows what a protocol gets that only describes its nodes:
+// no snapshots, no membership changes, reads through the log. `contract` is all that checkers, explanations and
+// pictures know about it.
 
 import type { NodeContract } from '../../src/facts/contract.ts';
 import type { Booted, Effect, NodeEvent, NodeId, Protocol, RequestId } from '../../src/protocol.ts';

@@ -5,9 +5,9 @@
  *       'w1----   r2',
  *       '   w2--?   ')
  *
- * An operation lasts from its first column to its last; a question mark at its end: it was never answered. `w1` writes 1,
- * `r1` read 1, `r_` read null, `a1` appends 1, `d` deletes, `c1>2` replaced 1 by 2, `f1>2` found something else than 1
- * there. `x.w1` is on key x. All values are texts.
+ * An operation lasts from its first column to its last; a question mark at its end: it was never answered. `w1` writes
+ * 1, `r1` read 1, `r_` read null, `a1` appends 1, `d` deletes, `c1>2` replaced 1 by 2, `f1>2` found something else than
+ * 1 there. `x.w1` is on key x. All values are texts.
  */
 import { at } from '../../src/base/assert.ts';
 import type { Answer, Call } from '../../src/history/judge/models.ts';

@@ -1,4 +1,7 @@
-/** A machine for a program in tests: it collects what the program prints, and its clock advances only when the test says so. */
+/**
+ * A machine for a program in tests: it collects what the program prints, and its clock advances only when the test says
+ * so.
+ */
 import type { Files } from '../../src/runtimes/files/files.ts';
 import { MemoryFiles } from '../../src/runtimes/files/memory-files.ts';
 import type { Machine, Process, Program } from '../../src/runtimes/program.ts';

@@ -1,6 +1,7 @@
 /**
- * Assembles a small library as a WebAssembly module, so that tests need no compiler. Its nodes wait for ever. `onTick` adds
- * instructions to the event `tick`; they can change the status that the module answers, which is at the address `STATUS`.
+ * Assembles a small library as a WebAssembly module, so that tests need no compiler. Its nodes wait for ever. `onTick`
+ * adds instructions to the event `tick`; they can change the status that the module answers, which is at the address
+ * `STATUS`.
  */
 import { EVENT, WIRE_VERSION } from '../../src/runtimes/binary-interface/wire.ts';
 

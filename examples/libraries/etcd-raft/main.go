@@ -1,5 +1,5 @@
-// etcd/raft, which etcd and Kubernetes use. The adapter follows its documentation for asynchronous storage writes: the library
-// attaches messages to each write, and they leave when it is durable.
+// etcd/raft, which etcd and Kubernetes use. The adapter follows its documentation for asynchronous storage writes: the
+// library attaches messages to each write, and they leave when it is durable.
 package main
 
 import (
@@ -27,7 +27,8 @@ func init() {
 
 func main() {}
 
-// The library draws election timeouts from crypto/rand.Reader, which is a variable. They must come from the host instead.
+// The library draws election timeouts from crypto/rand.Reader, which is a variable. They must come from the host
+// instead.
 type luck struct{}
 
 var acting *node
@@ -134,7 +135,8 @@ func (n *node) Tick() {
 	})
 }
 
-// The library waits until it is told what became of a snapshot. Nobody knows that here, so after a while it counts as lost.
+// The library waits until it is told what became of a snapshot. Nobody knows that here, so after a while it counts as
+// lost.
 func (n *node) giveUpSnapshots() {
 	for _, to := range slices.Sorted(maps.Keys(n.snapshots)) {
 		if n.snapshots[to]++; n.snapshots[to] > n.electionTick {

@@ -8,8 +8,8 @@ import (
 	"whitewater"
 )
 
-// ChangeMembers proposes the difference between these members and the current ones. The library uses joint consensus if several
-// members change, and ends it by itself.
+// ChangeMembers proposes the difference between these members and the current ones. The library uses joint consensus if
+// several members change, and ends it by itself.
 func (n *node) ChangeMembers(members whitewater.Members) bool {
 	change := &pb.ConfChangeV2{}
 	add := func(kind pb.ConfChangeType, nodes []uint32, known []uint64) {

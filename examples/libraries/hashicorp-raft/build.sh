@@ -1,7 +1,7 @@
 #!/bin/sh
-# Builds hashicorp-raft-VERSION.wasm in this folder: sh build.sh [VERSION [VARIANT]]. The default version is v1.7.3. It needs Go.
-# Variants: atomic (the term and the candidate of a vote are written together), patched (the same, with the corrections in
-# patched.diff), heartbeats (they do not wait for the main goroutine).
+# Builds hashicorp-raft-VERSION.wasm in this folder: sh build.sh [VERSION [VARIANT]]. The default version is v1.7.3. It
+# needs Go. Variants: atomic (the term and the candidate of a vote are written together), patched (the same, with the
+# corrections in patched.diff), heartbeats (they do not wait for the main goroutine).
 set -e
 cd "$(dirname "$0")"
 version=${1:-v1.7.3}

@@ -1,5 +1,6 @@
-// hashicorp/raft, which Consul, Nomad and Vault use. The library has goroutines and timers of its own, so each node is a program on
-// a virtual machine. This file starts a node and tells what it does. It has the network in transport.go and the disk in stores.go.
+// hashicorp/raft, which Consul, Nomad and Vault use. The library has goroutines and timers of its own, so each node is
+// a program on a virtual machine. This file starts a node and tells what it does. It has the network in transport.go
+// and the disk in stores.go.
 package main
 
 import (
@@ -85,8 +86,8 @@ func (n *node) insist(request func() raft.Future) {
 	}
 }
 
-// Campaign has the effect of a request to take over the leadership that arrives late. The library offers nothing else that starts an
-// election at once.
+// Campaign has the effect of a request to take over the leadership that arrives late. The library offers nothing else
+// that starts an election at once.
 func (n *node) Campaign() {
 	if n.raft.State() != raft.Leader {
 		header := raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}

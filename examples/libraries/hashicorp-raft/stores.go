@@ -10,8 +10,8 @@ import (
 	"whitewater"
 )
 
-// disk is the LogStore and the StableStore of a node. Every write returns when it is durable, as with BoltDB, so the node can crash
-// between any two of them.
+// disk is the LogStore and the StableStore of a node. Every write returns when it is durable, as with BoltDB, so the
+// node can crash between any two of them.
 type disk struct {
 	host *whitewater.Host
 	// Held during a write.
@@ -35,7 +35,8 @@ const (
 	candidate   = "LastVoteCand"
 )
 
-// Whether the term and the candidate of a vote are written together. build.sh sets it to "yes" for the variant `atomic`.
+// Whether the term and the candidate of a vote are written together. build.sh sets it to "yes" for the variant
+// `atomic`.
 var atomicVotes string
 
 func openDisk(host *whitewater.Host, s whitewater.Start) *disk {
@@ -54,8 +55,8 @@ func openDisk(host *whitewater.Host, s whitewater.Start) *disk {
 	return d
 }
 
-// bootstrap prepares the disk of a new node like raft.BootstrapCluster, but in a single write. Otherwise, an operator would have to
-// repair nodes that crash in the middle of it.
+// bootstrap prepares the disk of a new node like raft.BootstrapCluster, but in a single write. Otherwise, an operator
+// would have to repair nodes that crash in the middle of it.
 func (d *disk) bootstrap(voters []uint32) {
 	if len(d.values) > 0 {
 		return

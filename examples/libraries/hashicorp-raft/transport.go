@@ -12,8 +12,8 @@ import (
 	"whitewater"
 )
 
-// transport sends each RPC as a message, and its answer as another one. The sender waits for a limited time. A request can arrive
-// after its sender has crashed, and then nobody waits for the answer.
+// transport sends each RPC as a message, and its answer as another one. The sender waits for a limited time. A request
+// can arrive after its sender has crashed, and then nobody waits for the answer.
 type transport struct {
 	host     *whitewater.Host
 	local    raft.ServerID
@@ -72,8 +72,8 @@ func (t *transport) LocalAddr() raft.ServerAddress {
 func (t *transport) EncodePeer(id raft.ServerID, _ raft.ServerAddress) []byte { return []byte(id) }
 func (t *transport) DecodePeer(peer []byte) raft.ServerAddress                { return raft.ServerAddress(peer) }
 
-// Whether heartbeats are handled at once, as by the library's NetworkTransport. build.sh sets it to "yes" for the variant
-// `heartbeats`. Like the library's InmemTransport, this one ignores the handler otherwise.
+// Whether heartbeats are handled at once, as by the library's NetworkTransport. build.sh sets it to "yes" for the
+// variant `heartbeats`. Like the library's InmemTransport, this one ignores the handler otherwise.
 var fastHeartbeats string
 
 func (t *transport) SetHeartbeatHandler(handle func(raft.RPC)) {

@@ -1,6 +1,6 @@
 /**
- * A small Raft (§5 of the paper) that is driven from outside, and its connection to the simulator. To test a Raft of your own,
- * replace the class `Node`; the last lines stay the same.
+ * A small Raft (§5 of the paper) that is driven from outside, and its connection to the simulator. To test a Raft of
+ * your own, replace the class `Node`; the last lines stay the same.
  */
 import { raftLibrary } from 'whitewater';
 

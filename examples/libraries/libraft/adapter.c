@@ -1,9 +1,10 @@
 /*
- * canonical/raft ("libraft"), which replicates the databases of dqlite and LXD. The library reaches the world only through the
- * functions of a `raft_io` (disk, network, time, random numbers) and a `raft_fsm` (the state machine). This file implements both.
+ * canonical/raft ("libraft"), which replicates the databases of dqlite and LXD. The library reaches the world only
+ * through the functions of a `raft_io` (disk, network, time, random numbers) and a `raft_fsm` (the state machine). This
+ * file implements both.
  *
- * The first entry of all logs is the configuration of the cluster. The simulator does not know it, so its indexes are lower by 1.
- * With IN_DQLITE, this file is for the current version of the library, which is part of dqlite.
+ * The first entry of all logs is the configuration of the cluster. The simulator does not know it, so its indexes are
+ * lower by 1. With IN_DQLITE, this file is for the current version of the library, which is part of dqlite.
  */
 #include <raft.h>
 #include <stdio.h>
@@ -347,8 +348,8 @@ static int io_load(struct raft_io *io, raft_term *term, raft_id *vote, struct ra
   *term = n->term = disk->term;
   *vote = disk->vote;
   /*
-   * A node without others leads at once and does not start a term, since nobody else can have an entry that it has lost. Checkers
-   * expect a new term, so it gets one here.
+   * A node without others leads at once and does not start a term, since nobody else can have an entry that it has
+   * lost. Checkers expect a new term, so it gets one here.
    */
   if (n->voter_count == 1) {
     *vote = n->voters[0];
@@ -478,8 +479,8 @@ static int apply(node *n, const struct raft_buffer *command) {
 }
 
 /*
- * The library asks for a snapshot when it has applied an entry. The simulator has taken one some entries before, so this changes
- * the index that the library has noted.
+ * The library asks for a snapshot when it has applied an entry. The simulator has taken one some entries before, so
+ * this changes the index that the library has noted.
  */
 static int fsm_snapshot(struct raft_fsm *fsm, struct raft_buffer *buffers[], unsigned *count) {
   node *n = fsm->data;

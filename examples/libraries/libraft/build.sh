@@ -1,7 +1,8 @@
 #!/bin/sh
 # Without an argument: builds libraft.so with the installed version of the library.
 # With the folder of dqlite's source code: builds libraft-FOLDER.so with the version in it, which is the current one.
-# With this folder and the word wasm: builds libraft-FOLDER.wasm, a WebAssembly module. This needs clang, lld and WASI's C library.
+# With this folder and the word wasm: builds libraft-FOLDER.wasm, a WebAssembly module. This needs clang, lld and WASI's
+# C library.
 set -e
 here=$(cd "$(dirname "$0")" && pwd)
 compile() {

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Builds libraft-rs.so with the current release of raft-rs, or libraft-rs-VERSION.so with another one: sh build.sh [0.5.0 | 0.6.0]
-# It needs Rust, and for 0.5.0 also curl.
+# Builds libraft-rs.so with the current release of raft-rs, or libraft-rs-VERSION.so with another one: sh build.sh
+# [0.5.0 | 0.6.0] It needs Rust, and for 0.5.0 also curl.
 set -e
 cd "$(dirname "$0")"
 case ${1:-0.7.0} in

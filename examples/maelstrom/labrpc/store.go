@@ -77,7 +77,8 @@ func startStore[R raftNode, M applyMsg](
 	return s
 }
 
-// request answers a client as soon as its entry is applied. If another entry has taken its place, the request had no effect.
+// request answers a client as soon as its entry is applied. If another entry has taken its place, the request had no
+// effect.
 func (s *store) request(message maelstrom.Message) {
 	body := message.Body
 	id := fmt.Sprintf("%s/%d", message.Src, body.MsgID)

@@ -19,11 +19,12 @@
 //! ```
 //!
 //! Build it with `cargo build --release` and run `whitewater campaign --system ./target/release/libmyraft.so`.
-//! With `--target wasm32-wasip1`, the result is a WebAssembly module: `--system ./target/wasm32-wasip1/release/myraft.wasm`.
+//! With `--target wasm32-wasip1`, the result is a WebAssembly module: `--system
+//! ./target/wasm32-wasip1/release/myraft.wasm`.
 //!
-//! The simulator calls the methods of a node one at a time, from one thread. They must not use clocks, random numbers, threads,
-//! files or sockets: the methods of [`Host`] replace them. A panic ends the run with a violation that shows its message. The
-//! hash maps of the standard library have a random order, so use `BTreeMap` where the order matters.
+//! The simulator calls the methods of a node one at a time, from one thread. They must not use clocks, random numbers,
+//! threads, files or sockets: the methods of [`Host`] replace them. A panic ends the run with a violation that shows
+//! its message. The hash maps of the standard library have a random order, so use `BTreeMap` where the order matters.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
@@ -46,11 +47,11 @@ pub struct Library {
     /// Settings that the library can't change. `None`: it can.
     pub pre_vote: Option<bool>,
     pub check_quorum: Option<bool>,
-    /// The shortest election timeout that makes sense, for a library that waits for fixed times in some places. Messages take up to
-    /// 10 ms, and syncs up to 20 ms.
+    /// The shortest election timeout that makes sense, for a library that waits for fixed times in some places.
+    /// Messages take up to 10 ms, and syncs up to 20 ms.
     pub shortest_election_timeout_us: u64,
-    /// How soon a leader returns that lost contact for a short time, as a number of election timeouts. It is checked with PreVote, and
-    /// if the election timeout is at least four seconds. 0: after very many.
+    /// How soon a leader returns that lost contact for a short time, as a number of election timeouts. It is checked
+    /// with PreVote, and if the election timeout is at least four seconds. 0: after very many.
     pub leader_within_timeouts: u32,
 }
 
@@ -143,7 +144,8 @@ pub struct Entry {
     pub is_own: bool,
 }
 
-/// A node of the library. Only the first three methods are required. It is dropped when it crashes and at the end of the run.
+/// A node of the library. Only the first three methods are required. It is dropped when it crashes and at the end of
+/// the run.
 pub trait Node {
     fn status(&self) -> Status;
     /// Another node has sent this with [`Host::send`].
@@ -164,8 +166,8 @@ pub trait Node {
     fn transfer(&mut self, _to: u64) {}
     /// The library can drop the log up to this snapshot. It must write it first, and sends it to nodes that need it.
     fn compact(&mut self, _snapshot: Entry) {}
-    /// Starts a change to these members. Returns false if the library refused it. The change is complete when the node has given
-    /// them to [`Host::use_members`].
+    /// Starts a change to these members. Returns false if the library refused it. The change is complete when the node
+    /// has given them to [`Host::use_members`].
     fn change_members(&mut self, _members: Members) -> bool {
         false
     }
@@ -218,7 +220,8 @@ pub struct About {
     pub last_entry_term: u64,
     /// Of replies to vote and pre-vote requests.
     pub granted: bool,
-    /// Of `AppendEntriesReply` and `InstallSnapshotReply`: the node has the leader's log up to here. `None`: it rejects.
+    /// Of `AppendEntriesReply` and `InstallSnapshotReply`: the node has the leader's log up to here. `None`: it
+    /// rejects.
     pub match_index: Option<u64>,
     /// Of `InstallSnapshot`: its index and term.
     pub snapshot: Option<(u64, u64)>,
@@ -230,8 +233,8 @@ impl About {
     }
 }
 
-/// What a node can use and request. Clones belong to the same node. It is `Send` and `Sync` because loggers and storage traits
-/// often demand that, but there is only one thread.
+/// What a node can use and request. Clones belong to the same node. It is `Send` and `Sync` because loggers and storage
+/// traits often demand that, but there is only one thread.
 #[derive(Clone)]
 pub struct Host {
     pub(crate) now: Arc<AtomicU64>,

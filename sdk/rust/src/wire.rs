@@ -110,8 +110,8 @@ impl Host {
         });
     }
 
-    /// Replaces the previous state on disk. The records of all `put` methods are written together by the next [`Host::write`] or
-    /// [`Host::write_and_wait`], and a crash keeps all of them or none.
+    /// Replaces the previous state on disk. The records of all `put` methods are written together by the next
+    /// [`Host::write`] or [`Host::write_and_wait`], and a crash keeps all of them or none.
     pub fn put_state(&self, term: u64, vote: Option<u64>, commit: u64) {
         out(|out| {
             out.u8(2);
@@ -144,8 +144,8 @@ impl Host {
         out(|out| out.entry(5, index, term, false, data));
     }
 
-    /// Keeps a text under a key of the library itself, and replaces the previous one. Checkers do not look at values, so put a state
-    /// too, together with the last value of a new term or vote.
+    /// Keeps a text under a key of the library itself, and replaces the previous one. Checkers do not look at values,
+    /// so put a state too, together with the last value of a new term or vote.
     pub fn put_value(&self, key: &str, value: &str) {
         out(|out| {
             out.u8(15);
@@ -176,7 +176,8 @@ impl Host {
         });
     }
 
-    /// The node uses these members from now on. `index` is that of their entry in the log. Not needed for members from a snapshot.
+    /// The node uses these members from now on. `index` is that of their entry in the log. Not needed for members from
+    /// a snapshot.
     pub fn use_members(&self, index: u64, members: &Members) {
         out(|out| {
             out.u8(14);

@@ -30,7 +30,8 @@ export function knownBugs(
   if (ours.length < all.length) {
     const what = `${system.name} ${mutant === undefined ? 'without a mutant' : `with mutant ${mutant}`}`;
     output.note(
-      `--known ${printable(path)}: ignored ${all.length - ours.length} of ${all.length} cases, because they are not of ${printable(what)}`,
+      `--known ${printable(path)}: ` +
+        `ignored ${all.length - ours.length} of ${all.length} cases, because they are not of ${printable(what)}`,
     );
   }
   const known = new Map<string, string>();

@@ -37,13 +37,15 @@ export function checkFolder(
   );
   if (stray !== undefined)
     throw usageError(
-      `--reporter-file ${printable(stray)}: a file in the folder of the cases would be read as one of them; choose another folder`,
+      `--reporter-file ${printable(stray)}: a file in the folder of the cases would be read as one of them; ` +
+        'choose another folder',
     );
   const index = join(out, INDEX);
   if (html && existsSync(out)) readCases(out, systems);
   if (html && !force && !continues && existsSync(index))
     throw usageError(
-      `--html: ${printable(shown(index))} already exists; overwrite it with --force, or choose another folder with --out DIR`,
+      `--html: ${printable(shown(index))} already exists; ` +
+        'overwrite it with --force, or choose another folder with --out DIR',
     );
 }
 
@@ -63,7 +65,10 @@ export function leaveRecord(
     return null;
   } catch (error) {
     if (error instanceof CliError) return error.message;
-    return `${printable(shown(join(folder, CAMPAIGN_FILE)))}: the results cannot be written (${reasonOf(error)}); choose another folder with --out DIR`;
+    return (
+      `${printable(shown(join(folder, CAMPAIGN_FILE)))}: the results cannot be written (${reasonOf(error)}); ` +
+      'choose another folder with --out DIR'
+    );
   }
 }
 

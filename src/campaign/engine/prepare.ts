@@ -42,7 +42,8 @@ export async function subjectOf(request: CampaignRequest): Promise<CampaignSubje
 async function checkQueue(queue: string, source: SystemSource): Promise<void> {
   if (source.type !== 'name')
     throw usageError(
-      `--queue: workers do not execute code that they receive, such as ${shown(source.file)}; run a --shard on each machine instead`,
+      `--queue: workers do not execute code that they receive, such as ${shown(source.file)}; ` +
+        'run a --shard on each machine instead',
     );
   const { connect, libraries } = await import('../queue/redis.ts');
   (await connect(queue, await libraries())).disconnect();
@@ -63,19 +64,22 @@ export async function newSubject(request: CampaignRequest, output: Output): Prom
   checkFolder(request, knownSystems(system), output.reporterFiles());
   if (guided && system.cover === undefined) {
     throw usageError(
-      `--guided: ${system.name} does not say which situations its clusters are in (it has no \`cover\`); remove --guided`,
+      `--guided: ${system.name} does not say which situations its clusters are in (it has no \`cover\`); ` +
+        'remove --guided',
     );
   }
   const { checkersOff = [] } = system;
   if (checkersOff.length > 0) {
     const names = checkersOff.map(({ name, missing }) => `${name} (${missing.join(', ')})`);
     output.note(
-      `${printable(system.name)} does not describe everything that checkers need, so these are off: ${printable(names.join(', '))}`,
+      `${printable(system.name)} does not describe everything that checkers need, so these are off: ` +
+        `${printable(names.join(', '))}`,
     );
   }
   if (system.isRepeatable === false) {
     output.note(
-      `the runs of ${printable(subjectName(system, request.system))} can't be repeated, so they are judged and recorded, but not shrunk`,
+      `the runs of ${printable(subjectName(system, request.system))} can't be repeated, ` +
+        'so they are judged and recorded, but not shrunk',
     );
   }
   if (known === undefined) return subject;
@@ -111,7 +115,9 @@ export function whatChanged(
   { source, system, profile, userCode }: CampaignSubject,
 ): string | null {
   if (row.program_version !== programVersion) {
-    return `it was started by version ${row.program_version}, and the same seed is a different run in ${programVersion}`;
+    return (
+      `it was started by version ${row.program_version}, ` + `and the same seed is a different run in ${programVersion}`
+    );
   }
   const spec = {
     source,

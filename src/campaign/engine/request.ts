@@ -39,7 +39,10 @@ export interface CampaignRequest {
   /** The maximum number of attempts per kind of violation. 0: none. Undefined: depends on the run. */
   readonly shrinkAttempts: number | undefined;
   readonly system: string | undefined;
-  /** The words of another command that has started this campaign, without those that say which seeds to run. Absent: `campaign` was used. */
+  /**
+   * The words of another command that has started this campaign, without those that say which seeds to run. Absent:
+   * `campaign` was used.
+   */
   readonly calledAs?: readonly string[];
   /** A command that is run for each new kind of violation. */
   readonly onViolation: string | undefined;

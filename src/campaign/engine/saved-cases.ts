@@ -47,7 +47,10 @@ export function savedCases(
     nameOf,
     pathOf,
     pageOf,
-    /** Throws if the file cannot be written. A page with the same name belongs to the overwritten case, so it is removed. */
+    /**
+     * Throws if the file cannot be written. A page with the same name belongs to the overwritten case, so it is
+     * removed.
+     */
     save: (seed: number, testCase: Case): void => {
       saveCase(folder, nameOf(seed), testCase, '--out DIR');
       rmSync(pageOf(seed), { force: true });

@@ -137,7 +137,8 @@ export class CampaignShrinking {
     const found = this.user(() => findTarget(testCase, system, violation.checker));
     if (found?.violation.signature !== violation.signature) {
       output.warn(
-        `${printable(shown(file))}: replaying the case did not reproduce ${printable(violation.signature)}, so it was not shrunk; check with replay --verify whether its runs differ`,
+        `${printable(shown(file))}: replaying the case did not reproduce ${printable(violation.signature)}, ` +
+          'so it was not shrunk; check with replay --verify whether its runs differ',
       );
       return;
     }

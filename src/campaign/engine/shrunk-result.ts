@@ -1,4 +1,7 @@
-/** The result of shrinking as commands report it. The nodes of services do not count, because the user has not asked for them. */
+/**
+ * The result of shrinking as commands report it. The nodes of services do not count, because the user has not asked for
+ * them.
+ */
 import { shrinkResult, type ShrinkResult } from '../../debug/shrink/shrink-result.ts';
 import type { Case } from '../../run/cases/case-type.ts';
 import type { System } from '../../system-interface/system.ts';

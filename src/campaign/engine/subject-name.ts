@@ -1,4 +1,7 @@
-/** The names under which users know what they test. All programs for Maelstrom are the same system, so they have the names of their files. */
+/**
+ * The names under which users know what they test. All programs for Maelstrom are the same system, so they have the
+ * names of their files.
+ */
 import { basename } from 'node:path';
 import type { System } from '../../system-interface/system.ts';
 import { MAELSTROM } from '../../io/input-files.ts';

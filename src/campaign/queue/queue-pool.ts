@@ -259,7 +259,8 @@ class QueuePool implements SeedPool {
     this.aloneSinceMs = isAlone ? (before ?? performance.now()) : null;
     if (!isAlone || before !== null) return;
     this.setup.output.note(
-      `no workers are connected; start one or more, on any machine: ${commandLine('worker', '--queue', shownUrl(this.setup.url))}`,
+      'no workers are connected; start one or more, on any machine: ' +
+        `${commandLine('worker', '--queue', shownUrl(this.setup.url))}`,
     );
   }
 

@@ -28,7 +28,8 @@ export async function libraries(): Promise<Libraries> {
     return { bullmq: await import('bullmq'), ioredis: await import('ioredis') };
   } catch (error) {
     throw usageError(
-      `--queue needs two packages that are not installed: npm install bullmq@6 ioredis@5 (${printable(reasonOf(error))})`,
+      '--queue needs two packages that are not installed: ' +
+        `npm install bullmq@6 ioredis@5 (${printable(reasonOf(error))})`,
     );
   }
 }
@@ -106,7 +107,8 @@ function checkUrl(url: string): void {
     URL.canParse(url) && ['redis:', 'rediss:'].includes(new URL(url).protocol) && new URL(url).hostname !== '';
   if (!isRight) {
     throw usageError(
-      `--queue must be the address of a Redis server, such as redis://127.0.0.1:6379 or rediss://user:password@host:6380; found ${shownUrl(url)} ` +
+      '--queue must be the address of a Redis server, ' +
+        `such as redis://127.0.0.1:6379 or rediss://user:password@host:6380; found ${shownUrl(url)} ` +
         '(in a password, write / as %2F, @ as %40 and # as %23)',
     );
   }

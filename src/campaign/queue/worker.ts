@@ -84,7 +84,8 @@ async function workUntil(stop: AbortController, request: WorkerRequest, output: 
     attendance.note(error);
   });
   output.note(
-    `running seeds from ${shownUrl(url)} with ${counted(jobs, 'thread')}; press Ctrl-C to stop after the current batches`,
+    `running seeds from ${shownUrl(url)} with ${counted(jobs, 'thread')}; ` +
+      'press Ctrl-C to stop after the current batches',
   );
   try {
     await attendance.untilOver();
@@ -97,7 +98,8 @@ async function workUntil(stop: AbortController, request: WorkerRequest, output: 
   output.result(
     result,
     () =>
-      `${counted(result.seeds, 'seed')} run${result.refused === 0 ? '' : `, ${counted(result.refused, 'job')} refused`}`,
+      `${counted(result.seeds, 'seed')} ` +
+      `run${result.refused === 0 ? '' : `, ${counted(result.refused, 'job')} refused`}`,
   );
   return EXIT.passed;
 }
@@ -154,7 +156,8 @@ function attend(stop: AbortController, request: WorkerRequest, redis: Redis, que
     else if (now - seenMs > AWAY_MS) {
       note(
         failure(
-          `--queue ${shownUrl(url)}: Redis has not answered for ${AWAY_MS / 60_000} minutes; start the worker again when it does`,
+          `--queue ${shownUrl(url)}: Redis has not answered for ${AWAY_MS / 60_000} minutes; ` +
+            'start the worker again when it does',
         ),
       );
     }

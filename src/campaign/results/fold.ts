@@ -25,8 +25,8 @@ export type SeedResult =
       /** Measures for the page of the campaign. Absent if they were not taken. */
       readonly measured?: RunMeasures;
       /**
-       * The recording of a run with a violation, if the run can't be repeated: the JSON of `packRecording`, compressed with gzip and
-       * encoded in base64.
+       * The recording of a run with a violation, if the run can't be repeated: the JSON of `packRecording`, compressed
+       * with gzip and encoded in base64.
        */
       readonly recording?: string;
     }

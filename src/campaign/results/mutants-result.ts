@@ -54,7 +54,8 @@ const mutant = z.object({
    */
   tookEffect: whole.nullable().default(null),
   /**
-   * The median time that a trial took on one thread, in seconds. It depends on the machine. Null if it was not measured.
+   * The median time that a trial took on one thread, in seconds. It depends on the machine. Null if it was not
+   * measured.
    */
   seconds: z.number().min(0).nullable().default(null),
   /** A command that replays the first run in which the mutant was found. Null if there is none. */

@@ -171,7 +171,8 @@ export class CampaignWriter {
       this.isLost = changes === 0;
       if (this.isLost)
         throw failure(
-          `${printable(shown(database.file))}: another process has continued or deleted campaign ${id}, so this one stops`,
+          `${printable(shown(database.file))}: ` +
+            `another process has continued or deleted campaign ${id}, so this one stops`,
         );
       body();
     });

@@ -60,7 +60,8 @@ export class Database {
       });
     if (!existsSync(this.file)) {
       throw usageError(
-        `${printable(folder)}: contains no campaigns (${STORE_FILE} does not exist); to run one: ${commandLine('campaign', '--out', folder)}`,
+        `${printable(folder)}: contains no campaigns (${STORE_FILE} does not exist); ` +
+          `to run one: ${commandLine('campaign', '--out', folder)}`,
       );
     }
     this.connection = this.guard(() => (mode === 'read' ? this.openToRead() : this.open(this.file)));
@@ -147,7 +148,8 @@ export class Database {
     const version = headerValue(connection, 'user_version');
     if (version > SCHEMA_VERSION) {
       throw usageError(
-        `${printable(shown(file))}: was written by a later version of this program (format ${version}; this version supports up to ${SCHEMA_VERSION}); ` +
+        `${printable(shown(file))}: was written by a later version of this program (format ${version}; ` +
+          `this version supports up to ${SCHEMA_VERSION}); ` +
           'use that version, or choose another folder with --out DIR',
       );
     }

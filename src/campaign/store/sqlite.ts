@@ -40,7 +40,8 @@ function whyMissing(error: unknown, require: NodeJS.Require): string {
   const [reason = ''] = reasonOf(error).split('\n', 1);
   const folder = shown(dirname(require.resolve(`${PACKAGE}/package.json`)));
   return (
-    `the package ${PACKAGE} has no binary for this machine (${reason}); to compile one, which needs Python and a C++ compiler: ` +
+    `the package ${PACKAGE} has no binary for this machine (${reason}); ` +
+    'to compile one, which needs Python and a C++ compiler: ' +
     `npx node-gyp rebuild --directory ${folder}`
   );
 }

@@ -69,7 +69,8 @@ export function storeError(file: string, error: unknown): CliError {
 /** Creates an error for a copied store. It says nothing about the state of the original. */
 export function copyError(file: string, error: unknown): CliError {
   return failure(
-    `${printable(shown(file))}: this user cannot read it (${reasonOf(error)}); run this command as the user who runs the campaigns`,
+    `${printable(shown(file))}: this user cannot read it (${reasonOf(error)}); ` +
+      'run this command as the user who runs the campaigns',
   );
 }
 

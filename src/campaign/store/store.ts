@@ -233,7 +233,8 @@ export class Store {
 
   private isRunning(id: number): CliError {
     return usageError(
-      `another process is running campaign ${id} of ${printable(shown(this.file))}; wait until it has finished, or stop it`,
+      `another process is running campaign ${id} of ${printable(shown(this.file))}; ` +
+        'wait until it has finished, or stop it',
     );
   }
 

@@ -235,7 +235,8 @@ function noCampaign(database: Database, id: number): CliError {
   const ids = readRows(database).map((row) => row.id);
   const known = ids.length === 0 ? 'it contains no campaigns yet' : `the last one is ${ids.at(-1) ?? ''}`;
   return usageError(
-    `there is no campaign ${id} in ${printable(shown(database.file))}; ${known}\nTo list them: ${commandLine('list', ...flag('--out', shown(database.folder)))}`,
+    `there is no campaign ${id} in ${printable(shown(database.file))}; ${known}\n` +
+      `To list them: ${commandLine('list', ...flag('--out', shown(database.folder)))}`,
   );
 }
 

@@ -73,7 +73,10 @@ export const SEEDS: TaskKind<BatchTask, SeedResult> = {
   words: ({ from, count }) => `seeds ${from} to ${from + count - 1}`,
 };
 
-/** Whether the code of the system did not return in this run. Such runs take so long that the search ends, unless the bug is known. */
+/**
+ * Whether the code of the system did not return in this run. Such runs take so long that the search ends, unless the
+ * bug is known.
+ */
 export function isEndless(result: SeedResult, known = NONE): boolean {
   return (
     result.type === 'ran' &&

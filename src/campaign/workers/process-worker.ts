@@ -1,6 +1,6 @@
 /**
- * The main thread of a worker process. It passes each task to a worker thread, and ends the process if the thread does not return
- * or uses too much memory. The task is then repeated in a way that shows which event is the cause.
+ * The main thread of a worker process. It passes each task to a worker thread, and ends the process if the thread does
+ * not return or uses too much memory. The task is then repeated in a way that shows which event is the cause.
  */
 import { ANSWER_LIMIT_S, MEMORY_LIMIT_MB } from '../../runtimes/process/watchdog.ts';
 import { reasonOf } from '../../io/exit.ts';

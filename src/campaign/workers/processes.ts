@@ -1,6 +1,6 @@
 /**
- * Worker processes for systems that may crash, such as shared libraries. Each process runs one task at a time, in a thread of its
- * own (`process-worker.ts`). If a process dies, only its task fails.
+ * Worker processes for systems that may crash, such as shared libraries. Each process runs one task at a time, in a
+ * thread of its own (`process-worker.ts`). If a process dies, only its task fails.
  */
 import { type ChildProcess, fork } from 'node:child_process';
 import { packagePath } from '../../io/package-files.ts';

@@ -1,4 +1,7 @@
-/** Runs seeds of systems whose runs can't be repeated. Each run is recorded, because there is no second chance to look at it. */
+/**
+ * Runs seeds of systems whose runs can't be repeated. Each run is recorded, because there is no second chance to look
+ * at it.
+ */
 import { recordRun } from '../../report/recording/record-run.ts';
 import type { RecordSeed } from './batch.ts';
 import { packedRun } from '../../cli/runs/page-writer.ts';

@@ -65,7 +65,8 @@ export async function goOn(store: Store, row: CampaignRow, place: Place, output:
   const changed = whatChanged(store, row, request, subject);
   if (changed !== null) {
     throw usageError(
-      `--resume ${id}: ${changed}; start a new campaign with the same options: ${commandLine('campaign', '--out', shown(request.out))} ...`,
+      `--resume ${id}: ${changed}; start a new campaign with the same options: ` +
+        `${commandLine('campaign', '--out', shown(request.out))} ...`,
     );
   }
   const begun = { campaign: store.read(id), corpus: store.corpus(row, knownSystems(subject.system)) };

@@ -110,7 +110,8 @@ function copyCases(
     } catch (error) {
       if (error instanceof CliError) throw error;
       throw failure(
-        `${printable(join(out, name))}: the case cannot be copied (${reasonOf(error)}); choose another folder with --out DIR`,
+        `${printable(join(out, name))}: the case cannot be copied (${reasonOf(error)}); ` +
+          'choose another folder with --out DIR',
       );
     }
   }

@@ -56,7 +56,8 @@ function neededOf(parts: readonly Part[]): readonly Part[] {
     refuseNoPart(part);
     if (part.row.status !== 'ended') {
       throw usageError(
-        `${campaignName(part)} is unfinished; continue it first: ${commandLine('campaign', '--resume', part.id, '--out', shown(part.store.folder))}`,
+        `${campaignName(part)} is unfinished; continue it first: ` +
+          `${commandLine('campaign', '--resume', part.id, '--out', shown(part.store.folder))}`,
       );
     }
     if (before !== undefined) checkNeighbours(before, part);
@@ -75,7 +76,8 @@ function refuseNoPart(part: Part): void {
     throw usageError(`${campaignName(part)} is guided: its runs depend on each other, so it cannot be merged`);
   if (series !== null)
     throw usageError(
-      `${campaignName(part)} is a round of an endless campaign. The store keeps only its results, so it cannot be merged`,
+      `${campaignName(part)} is a round of an endless campaign. ` +
+        'The store keeps only its results, so it cannot be merged',
     );
 }
 
@@ -90,7 +92,8 @@ function checkNeighbours(before: Part, part: Part): void {
     throw usageError(`${partName(before)} and ${partName(part)} overlap: both ran seed ${start}; name each shard once`);
   if (start > end && part.row.settings.shard === null) {
     throw usageError(
-      `seeds ${end} to ${start - 1} are missing between ${campaignName(before)} and ${campaignName(part)}; add the folder that contains them`,
+      `seeds ${end} to ${start - 1} are missing between ${campaignName(before)} and ${campaignName(part)}; ` +
+        'add the folder that contains them',
     );
   }
 }
@@ -106,7 +109,8 @@ function checkShards(parts: readonly Part[]): void {
     .map((index) => `${index}/${shard.of}`);
   if (missing.length === 0) return;
   throw usageError(
-    `${missing.length === 1 ? `shard ${missing.join('')} is` : `shards ${missing.join(', ')} are`} missing; add the folder that contains ${missing.length === 1 ? 'it' : 'them'}`,
+    `${missing.length === 1 ? `shard ${missing.join('')} is` : `shards ${missing.join(', ')} are`} missing; ` +
+      `add the folder that contains ${missing.length === 1 ? 'it' : 'them'}`,
   );
 }
 

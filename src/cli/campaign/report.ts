@@ -135,18 +135,21 @@ export function readCases(folder: string, systems: readonly System[]): readonly 
 function readFolder(folder: string, systems: readonly System[]) {
   if (!existsSync(folder))
     throw usageError(
-      `${folder}: this folder does not exist. To create it with a campaign: ${commandLine('campaign', '--out', folder)}`,
+      `${folder}: this folder does not exist. To create it with a campaign: ` +
+        `${commandLine('campaign', '--out', folder)}`,
     );
   if (kindOfPath(folder) !== 'folder')
     throw usageError(
-      `${folder}: this is a file, but report needs a folder. To make the page of a single case: ${commandLine('replay', folder, '--html', 'run.html')}`,
+      `${folder}: this is a file, but report needs a folder. To make the page of a single case: ` +
+        `${commandLine('replay', folder, '--html', 'run.html')}`,
     );
   const campaign = readRecord(join(folder, CAMPAIGN_FILE));
   const mutants = readMutants(join(folder, MUTANTS_FILE));
   const cases = readCases(folder, systems);
   if (campaign === null && mutants === null && cases.length === 0) {
     throw usageError(
-      `${folder}: there is nothing to report, because the folder has no ${CAMPAIGN_FILE}, no ${MUTANTS_FILE} and no cases.\n` +
+      `${folder}: there is nothing to report, because the folder has no ${CAMPAIGN_FILE}, ` +
+        `no ${MUTANTS_FILE} and no cases.\n` +
         `To run a campaign there: ${commandLine('campaign', '--out', folder)}`,
     );
   }
@@ -161,7 +164,8 @@ function readRecord(file: string): CampaignRecord | null {
   if (parsed.ok) return parsed.record;
   if ('problems' in parsed) throw invalid(file, parsed.problems, 'Run the campaign again.');
   throw usageError(
-    `${file}: written by a later version of this program (format ${parsed.newer}; this version reads up to ${RECORD_VERSION}). ` +
+    `${file}: written by a later version of this program (format ${parsed.newer}; ` +
+      `this version reads up to ${RECORD_VERSION}). ` +
       'Use that version, or run the campaign again with this one.',
   );
 }
@@ -212,6 +216,7 @@ function refuseExisting(folder: string, pages: readonly Page[]): void {
   const there = pages.filter(({ name }) => existsSync(join(folder, name))).map(({ name }) => shown(join(folder, name)));
   if (there.length === 0) return;
   throw usageError(
-    `${printable(there[0] ?? '')}: this page already exists${there.length === 1 ? '' : ` (and ${there.length - 1} more)`}. Use --force to overwrite it.`,
+    `${printable(there[0] ?? '')}: this page already ` +
+      `exists${there.length === 1 ? '' : ` (and ${there.length - 1} more)`}. Use --force to overwrite it.`,
   );
 }

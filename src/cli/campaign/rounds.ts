@@ -53,7 +53,8 @@ export class Rounds {
           });
     if (changed !== null)
       output.note(
-        `campaign ${this.last ?? ''}: ${changed}; so all seeds are run again, and violations that were found before count as new`,
+        `campaign ${this.last ?? ''}: ${changed}; ` +
+          'so all seeds are run again, and violations that were found before count as new',
       );
     this.round = { series: this.series.name, generation: (row?.generation ?? 0) + (changed === null ? 0 : 1) };
     this.profiles =

@@ -212,7 +212,8 @@ function partOf({
   if (time !== undefined) throw usageError(`--shard ${index}/${of}: a shard must run all of its seeds; remove --time`);
   if (guided)
     throw usageError(
-      `--shard ${index}/${of}: a guided campaign learns from its own runs and cannot be split; remove --shard or --guided`,
+      `--shard ${index}/${of}: a guided campaign learns from its own runs and cannot be split; ` +
+        'remove --shard or --guided',
     );
   if (seeds < of) throw usageError(`--shard ${index}/${of}: ${seeds} seeds are too few for ${of} shards`);
   return { ...seedsOfShard({ from, seeds }, shard), shard: { ...shard, from, seeds } };

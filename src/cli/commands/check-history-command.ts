@@ -24,7 +24,9 @@ const options = {
     requiresArg: true,
     coerce: optional(modelOf),
     defaultDescription: 'detected from the operations',
-    describe: `What the clients used: ${HISTORY_MODELS.join(', ')}; or the path of a JavaScript or TypeScript file with a model of your own`,
+    describe:
+      `What the clients used: ${HISTORY_MODELS.join(', ')}; ` +
+      'or the path of a JavaScript or TypeScript file with a model of your own',
   },
   'initial': {
     type: 'string',
@@ -32,7 +34,8 @@ const options = {
     coerce: optional(initialOf),
     defaultDescription: 'null',
     describe:
-      'Initial value of the register, or of each key, as JSON. An object has a value for each key. "any" accepts any first value',
+      'Initial value of the register, or of each key, as JSON. ' +
+      'An object has a value for each key. "any" accepts any first value',
   },
   'level': {
     requiresArg: true,
@@ -105,7 +108,8 @@ function initialOf(text: string): Initial {
   if (entries.length > 0 && entries.every((entry): entry is [string, Value] => isScalar(entry[1])))
     return { type: 'keys', values: new Map(entries) };
   throw usageError(
-    `--initial must be a JSON string, number, true, false or null, such as 0 or '""', an object of them such as '{"x":0}', or any; found ${printable(text)}`,
+    `--initial must be a JSON string, number, true, false or null, such as 0 or '""', ` +
+      `an object of them such as '{"x":0}', or any; found ${printable(text)}`,
   );
 }
 

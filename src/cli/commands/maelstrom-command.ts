@@ -197,7 +197,10 @@ const ROUND_TRIP_MS = 7;
 /** With `--latency`, the longest mean time of a message between a client and a node. */
 const CLIENT_LATENCY_MS = 1;
 
-/** A client pauses after each answer. Returns a note if the round trips lower the rate by more than a sixth, and otherwise null. */
+/**
+ * A client pauses after each answer. Returns a note if the round trips lower the rate by more than a sixth, and
+ * otherwise null.
+ */
 function rateNote(args: Arguments): string | null {
   const { rate = DEFAULT_RATE, latency } = args;
   const clients = clientsOf(args) ?? NODES;
@@ -206,7 +209,8 @@ function rateNote(args: Arguments): string | null {
   if (pauseMs >= 5 * roundTripMs) return null;
   const reached = Number(((1000 * clients) / (pauseMs + roundTripMs)).toPrecision(2));
   return (
-    `--rate ${rate} will not be reached, because each client waits for its answer: expect roughly ${reached} requests per second. ` +
+    `--rate ${rate} will not be reached, because each client waits for its answer: ` +
+    `expect roughly ${reached} requests per second. ` +
     `Add --concurrency ${Math.ceil((10 * roundTripMs * rate) / 1000)} to come close to it`
   );
 }

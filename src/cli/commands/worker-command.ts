@@ -9,7 +9,8 @@ const options = {
     requiresArg: true,
     demandOption: true,
     describe:
-      'Address of the Redis server that the campaigns use, such as redis://host:6379 or rediss://user:password@host:6380',
+      'Address of the Redis server that the campaigns use, ' +
+      'such as redis://host:6379 or rediss://user:password@host:6380',
   },
   idle: {
     requiresArg: true,

@@ -64,7 +64,8 @@ export function timeouts(option: string, max: number): Parser<readonly [number, 
     const [low, high] = [decimalOf(first, 1, max), decimalOf(second, 1, max)];
     if (low === null || high === null) {
       throw usageError(
-        `${option} must be two numbers of milliseconds from 1 to ${max}, such as 150-300; found ${JSON.stringify(text)}`,
+        `${option} must be two numbers of milliseconds from 1 to ${max}, such as 150-300; ` +
+          `found ${JSON.stringify(text)}`,
       );
     }
     if (low > high)

@@ -35,7 +35,8 @@ export async function experiment(request: ExperimentRequest, output: Output): Pr
     output.result(
       count,
       () =>
-        `INTERRUPTED  ${entry.name}: only ${grouped(done)} of ${counted(trials.length, 'trial')} finished, so there is no result.`,
+        `INTERRUPTED  ${entry.name}: ` +
+        `only ${grouped(done)} of ${counted(trials.length, 'trial')} finished, so there is no result.`,
     );
     return EXIT.interrupted;
   }
@@ -105,7 +106,8 @@ function askedOf({ name }: CatalogEntry, { seeds, from, timing }: ExperimentRequ
   const { heartbeat = electionMinMs / 2 } = timing;
   if (heartbeat >= electionMinMs) {
     throw usageError(
-      `--heartbeat ${heartbeat} must be less than the shortest election timeout, ${electionMinMs} ms (--election MIN-MAX); otherwise followers time out between heartbeats`,
+      `--heartbeat ${heartbeat} must be less than the shortest election timeout, ` +
+        `${electionMinMs} ms (--election MIN-MAX); otherwise followers time out between heartbeats`,
     );
   }
   return {

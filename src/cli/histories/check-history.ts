@@ -68,7 +68,9 @@ function bytesOf(file: string): number {
 
 function tooLarge(file: string, limit: number): FileOutcome {
   const megabytes = Math.floor(limit / MEGABYTE);
-  const message = `${printable(file)}: the history does not fit into ${megabytes} MB of memory; allow more with NODE_OPTIONS=--max-old-space-size=${4 * megabytes}, or judge a part from its beginning`;
+  const message =
+    `${printable(file)}: the history does not fit into ${megabytes} MB of memory; ` +
+    `allow more with NODE_OPTIONS=--max-old-space-size=${4 * megabytes}, or judge a part from its beginning`;
   return { type: 'refused', file, message, exitCode: EXIT.failure };
 }
 

@@ -17,7 +17,8 @@ export function historyFileAt(path: string): string {
   if (found !== undefined) return join(folder, found);
   const names = readdirSync(folder).slice(0, 5).join(', ');
   throw failure(
-    `${printable(path)}: the folder contains no history (${STORED.join(', ')}); it has ${printable(names === '' ? 'no files' : names)}`,
+    `${printable(path)}: the folder contains no history (${STORED.join(', ')}); ` +
+      `it has ${printable(names === '' ? 'no files' : names)}`,
   );
 }
 
@@ -29,14 +30,16 @@ export function sizeOf(file: string): number {
 export function readHistoryFile(file: string): string {
   if (sizeOf(file) > HISTORY_FILE_BYTES) {
     throw usageError(
-      `${printable(file)}: too large; a history can have at most ${HISTORY_FILE_BYTES / (1024 * 1024)} MB. Any part from the beginning can be judged by itself`,
+      `${printable(file)}: too large; a history can have at most ${HISTORY_FILE_BYTES / (1024 * 1024)} MB. ` +
+        'Any part from the beginning can be judged by itself',
     );
   }
   const bytes = attempt(file, () => readFileSync(file));
   if (isStoredTest(file, bytes)) {
     const beside = STORED.find((name) => existsSync(join(dirname(file), name)));
     throw usageError(
-      `${printable(file)}: this is Jepsen's binary format; give ${printable(beside === undefined ? 'the history.edn of the same test' : join(dirname(file), beside))} instead`,
+      `${printable(file)}: this is Jepsen's binary format; ` +
+        `give ${printable(beside === undefined ? 'the history.edn of the same test' : join(dirname(file), beside))} instead`,
     );
   }
   if (bytes[0] === 0x1f && bytes[1] === 0x8b)
@@ -47,7 +50,8 @@ export function readHistoryFile(file: string): string {
   } catch {
     const before = new TextDecoder(encoding).decode(bytes).split('\uFFFD', 1).join('');
     throw usageError(
-      `${printable(file)}: line ${before.split('\n').length}: not valid ${encoding.toUpperCase()}; save the file as UTF-8`,
+      `${printable(file)}: line ${before.split('\n').length}: ` +
+        `not valid ${encoding.toUpperCase()}; save the file as UTF-8`,
     );
   }
 }

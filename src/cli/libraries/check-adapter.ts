@@ -18,7 +18,8 @@ export async function checkAdapter(given: string | undefined, output: Output): P
   const system = await loadSystem(systemSource(given));
   if (!isLibrary(system)) {
     throw usageError(
-      `--system ${given}: ${printable(system.name)} has no adapter to check: check-adapter is for Raft libraries that are connected with \`raftLibrary\` (docs/libraries.md)`,
+      `--system ${given}: ${printable(system.name)} has no adapter to check: ` +
+        `check-adapter is for Raft libraries that are connected with \`raftLibrary\` (docs/libraries.md)`,
     );
   }
   const replay = ({ seed, profile }: NonNullable<AdapterCheck['seen']>): string =>
@@ -40,7 +41,10 @@ function check(given: string, coming: Iterator<AdapterCheck, void>): IteratorRes
   return runUserCode(`--system ${given}`, () => trapped(() => coming.next()));
 }
 
-/** Whether `raftLibrary` made the system. It may be the function of another copy of this program, so its result is compared. */
+/**
+ * Whether `raftLibrary` made the system. It may be the function of another copy of this program, so its result is
+ * compared.
+ */
 function isLibrary({ messages }: System): boolean {
   return MESSAGE_TYPES.every((type) => messages.includes(type));
 }

@@ -1,6 +1,6 @@
 /**
- * `init`: creates a folder that connects a Raft library, ready to build and to run. The files are those of the examples, so they
- * work; the user then replaces the library.
+ * `init`: creates a folder that connects a Raft library, ready to build and to run. The files are those of the
+ * examples, so they work; the user then replaces the library.
  */
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
@@ -103,7 +103,8 @@ const SKELETONS: { readonly [language in Language]: Skeleton } = {
         join(folder, 'build.sh'),
         script.replace(
           /^set -e$/m,
-          `set -e\nexport CPATH='${quoted(checkout)}/include' LIBRARY_PATH='${quoted(checkout)}/.libs' LD_RUN_PATH='${quoted(checkout)}/.libs'`,
+          `set -e\nexport CPATH='${quoted(checkout)}/include' LIBRARY_PATH='${quoted(checkout)}/.libs' ` +
+            `LD_RUN_PATH='${quoted(checkout)}/.libs'`,
         ),
       );
       return `\`build.sh\` uses the headers and the library in ${checkout}.`;

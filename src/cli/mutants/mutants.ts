@@ -125,7 +125,8 @@ function checkRequest({ request: { ids, profile }, system }: Table): void {
     if (!known.includes(id)) throw unknownName('mutants', id, `mutant or control of ${system.name}`, known);
   if (profile !== undefined && profileOf(system, profile).beyondModel === true) {
     throw usageError(
-      `--profile ${profile} includes faults that ${system.name} does not promise to tolerate, so a violation there proves nothing about a mutant`,
+      `--profile ${profile} includes faults that ${system.name} does not promise to tolerate, ` +
+        'so a violation there proves nothing about a mutant',
     );
   }
 }

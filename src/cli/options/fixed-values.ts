@@ -106,7 +106,8 @@ function fromRoot(path: readonly string[], given: string): readonly string[] {
   const bad = path.find((name) => name === '' || name === '__proto__');
   if (bad !== undefined) {
     throw usageError(
-      `${printable(given)}: ${bad === '' ? 'a name is missing' : `${bad} cannot be a name`}; use NAME=VALUE, such as preVote=true`,
+      `${printable(given)}: ${bad === '' ? 'a name is missing' : `${bad} cannot be a name`}; ` +
+        'use NAME=VALUE, such as preVote=true',
     );
   }
   const [first = '', ...rest] = path;
@@ -164,7 +165,8 @@ export function checkValues(
   if (strange !== undefined) {
     const known = [...settings, ...planValues.map((each) => each.path)];
     throw usageError(
-      `${sources.get(strange) ?? `--set ${printable(strange)}`}: ${system.name} has no such setting; ${suggestion(strange, known)}`,
+      `${sources.get(strange) ?? `--set ${printable(strange)}`}: ` +
+        `${system.name} has no such setting; ${suggestion(strange, known)}`,
     );
   }
   for (const seed of seeds) {
@@ -195,7 +197,9 @@ function latencyProblems(system: System, profile: Profile, fixed: FixedValues, s
   if (latencyUs === undefined || !parsed.ok) return [];
   const reactionUs = { ...system.swarm, ...profile.swarm }.reactionUs(parsed.value);
   if (2 * latencyUs <= reactionUs) return [];
-  const problem = `is too long for these settings: a round trip must take less than ${reactionUs} µs, the time in which the system reacts to a fault`;
+  const problem =
+    'is too long for these settings: ' +
+    `a round trip must take less than ${reactionUs} µs, the time in which the system reacts to a fault`;
   return [{ path: 'plan.network.latency.medianUs', problem, value: latencyUs }];
 }
 
@@ -212,6 +216,7 @@ function refusal(problems: readonly Problem[], sources: ReadonlyMap<string, stri
   const [first] = named;
   const why = first === undefined ? '' : `: ${printable(problemText(first))}`;
   return usageError(
-    `--set: no run of the profile ${profile.name} is possible with ${[...sources.keys()].map(printable).join(', ')}${why}`,
+    `--set: no run of the profile ${profile.name} is possible ` +
+      `with ${[...sources.keys()].map(printable).join(', ')}${why}`,
   );
 }

@@ -25,7 +25,8 @@ export const systemOption = {
     type: 'string',
     requiresArg: true,
     describe:
-      'System under test, which is executed: a name, a module (FILE.js or FILE.ts), a library (FILE.so or FILE.wasm), or "pipe:COMMAND"',
+      'System under test, which is executed: ' +
+      'a name, a module (FILE.js or FILE.ts), a library (FILE.so or FILE.wasm), or "pipe:COMMAND"',
   },
 } as const satisfies Record<string, Options>;
 
@@ -85,7 +86,8 @@ export const stopAtOption = {
     requiresArg: true,
     coerce: oneOf('--stop-at', 'class', STOP_AT),
     describe:
-      'Stop each run at the first violation of this class or a more severe one: rule, outcome or client. end: run to the end',
+      'Stop each run at the first violation of this class or a more severe one: ' +
+      'rule, outcome or client. end: run to the end',
   },
 } as const satisfies Record<string, Options>;
 

@@ -114,7 +114,8 @@ function writing(out: string, write: () => void): void {
     write();
   } catch (error) {
     throw failure(
-      `${printable(shown(out))}: the demo cannot write to this folder (${printable(reasonOf(error))}); choose another one with --out DIR`,
+      `${printable(shown(out))}: the demo cannot write to this folder (${printable(reasonOf(error))}); ` +
+        'choose another one with --out DIR',
     );
   }
 }

@@ -36,12 +36,14 @@ export function checkPageFile(file: string, { case: path, force }: PageRequest):
   const folder = dirname(resolve(file));
   if (!existsSync(folder))
     throw usageError(
-      `--html ${printable(file)}: the folder ${printable(shown(folder))} does not exist. Create it, or choose another file.`,
+      `--html ${printable(file)}: the folder ${printable(shown(folder))} does not exist. ` +
+        'Create it, or choose another file.',
     );
   if (!existsSync(file)) return;
   if (statSync(file).isDirectory())
     throw usageError(
-      `--html ${printable(file)}: this is a folder. Name a file, such as ${printable(file.replace(/\/+$/, ''))}/run.html`,
+      `--html ${printable(file)}: this is a folder. ` +
+        `Name a file, such as ${printable(file.replace(/\/+$/, ''))}/run.html`,
     );
   if (path !== undefined && realpathSync(path) === realpathSync(file))
     throw usageError(`--html ${printable(file)}: this is the file of the case. Choose another file for the page.`);
@@ -96,7 +98,8 @@ function template(): string {
     return readFileSync(TEMPLATE, 'utf8');
   } catch (error) {
     throw failure(
-      `${TEMPLATE}: the template of the page cannot be read (${printable(reasonOf(error))}). \`npm run build\` creates it.`,
+      `${TEMPLATE}: the template of the page cannot be read (${printable(reasonOf(error))}). ` +
+        `\`npm run build\` creates it.`,
     );
   }
 }

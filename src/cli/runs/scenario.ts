@@ -45,7 +45,8 @@ export async function runScenarios(request: ScenarioRequest, output: Output): Pr
   const { which, mutant } = request;
   if (which.length === 0) {
     throw usageError(
-      `scenario run needs the name of a built-in scenario or the path of your own; the built-in ones are:\n  ${builtInNames().join('\n  ')}`,
+      'scenario run needs the name of a built-in scenario or the path of your own; ' +
+        `the built-in ones are:\n  ${builtInNames().join('\n  ')}`,
     );
   }
   checkMutant(raftSystem, mutant);

@@ -145,7 +145,8 @@ function defaultFile({ case: path, profile, nodes, seed, system: given }: Shrink
 function checkFiles({ out, scenario, force }: ShrinkRequest, file: string): void {
   if (scenario !== undefined && !/\.[cm]?ts$/.test(scenario)) {
     throw usageError(
-      `--scenario ${printable(scenario)}: must be a TypeScript file, such as ${printable(basename(scenario).replace(/\.\w+$/, ''))}.ts`,
+      `--scenario ${printable(scenario)}: ` +
+        `must be a TypeScript file, such as ${printable(basename(scenario).replace(/\.\w+$/, ''))}.ts`,
     );
   }
   if (scenario !== undefined && resolve(scenario) === resolve(file)) {
@@ -164,7 +165,8 @@ function checkFiles({ out, scenario, force }: ShrinkRequest, file: string): void
     if (each === undefined || !existsSync(each)) continue;
     if (option === '')
       throw usageError(
-        `${printable(each)} already exists: this case has been shrunk. To shrink it again, add --force, or --out FILE for another file`,
+        `${printable(each)} already exists: this case has been shrunk. ` +
+          'To shrink it again, add --force, or --out FILE for another file',
       );
     throw usageError(`${option}${printable(each)}: already exists; give another file, or --force to overwrite it`);
   }

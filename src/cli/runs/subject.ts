@@ -103,7 +103,8 @@ function subjectOfFile(file: string, request: SubjectRequest, loaded: System, co
   const { testCase, system } = readCase(file, knownSystems(loaded), request.json);
   if (system.isRepeatable === false) {
     throw usageError(
-      `${command}: the runs of ${printable(subjectName(system, request.system))} can't be repeated; its campaigns save a page for each violation (*.recorded.html)`,
+      `${command}: the runs of ${printable(subjectName(system, request.system))} can't be repeated; ` +
+        'its campaigns save a page for each violation (*.recorded.html)',
     );
   }
   if (request.break !== undefined && request.break !== 'none') checkMutant(system, request.break);

@@ -29,7 +29,8 @@ export function reportersOf(
 ): readonly Reporter[] {
   if (names.length !== files.length && (names.length > 1 || files.length > 1)) {
     throw usageError(
-      `there are ${names.length} --reporter and ${files.length} --reporter-file options; give one file for each reporter, in the same order (- is standard output)`,
+      `there are ${names.length} --reporter and ${files.length} --reporter-file options; ` +
+        'give one file for each reporter, in the same order (- is standard output)',
     );
   }
   const reporters = names.map((name, i): Reporter => {
@@ -39,7 +40,8 @@ export function reportersOf(
   const toOutput = reporters.filter(({ file }) => file === null).length + (json ? 1 : 0);
   if (toOutput > 1)
     throw usageError(
-      `${json ? '--json and --reporter' : 'two reporters'} can't both write to standard output; add --reporter-file FILE`,
+      `${json ? '--json and --reporter' : 'two reporters'} can't both write to standard output; ` +
+        'add --reporter-file FILE',
     );
   const named = reporters.flatMap(({ file }) => file ?? []);
   const folder = named.find((file) => existsSync(file) && statSync(file).isDirectory());

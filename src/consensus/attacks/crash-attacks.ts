@@ -42,8 +42,9 @@ export function voterCrash(stream: Stream, { pace, timeoutUs }: AttackedCluster)
 }
 
 /**
- * A voter crashes while it writes a vote. Soon after its restart, the candidate that it had voted for before asks again, in the same
- * term, but lacks entries by now. The voter must not take this for a repetition. In between, another node was elected without it.
+ * A voter crashes while it writes a vote. Soon after its restart, the candidate that it had voted for before asks
+ * again, in the same term, but lacks entries by now. The voter must not take this for a repetition. In between, another
+ * node was elected without it.
  */
 export function voteInterrupted(stream: Stream, { nodes, pace, timeoutUs }: AttackedCluster): readonly Fault[] {
   const when = moment(stream, 'leader-commits', 5);

@@ -73,7 +73,9 @@ export function lateAcknowledgements(stream: Stream, cluster: AttackedCluster): 
   ];
 }
 
-/** A leader is elected again, and can't reach the node that had acknowledged entries which both have lost in between. */
+/**
+ * A leader is elected again, and can't reach the node that had acknowledged entries which both have lost in between.
+ */
 export function outdatedAcknowledgements(stream: Stream, cluster: AttackedCluster): readonly Fault[] {
   const { faults, when, node, neighbour, standsUs } = leaderReturns(stream, cluster);
   return [...faults, { when, type: 'clog', from: node, to: neighbour, afterUs: standsUs, forUs: cluster.timeoutUs }];
@@ -114,8 +116,8 @@ function leaderReturns(stream: Stream, { nodes, timeoutUs }: AttackedCluster): R
 }
 
 /**
- * A request to take over the leadership arrives when another node leads already. That one may be isolated at this moment, so
- * that it does not notice the next election.
+ * A request to take over the leadership arrives when another node leads already. That one may be isolated at this
+ * moment, so that it does not notice the next election.
  */
 export function lateHandover(stream: Stream, { nodes, timeoutUs }: AttackedCluster): readonly Fault[] {
   const when: When = { point: 'hands-over' satisfies PointName, nth: 1 + stream.below(8), side: 'before' };
@@ -127,8 +129,8 @@ export function lateHandover(stream: Stream, { nodes, timeoutUs }: AttackedClust
 }
 
 /**
- * A request to take over the leadership is overtaken by all later messages, and arrives after the leader has given up the
- * transfer. That leader or its successor is then isolated, so that it does not notice the election.
+ * A request to take over the leadership is overtaken by all later messages, and arrives after the leader has given up
+ * the transfer. That leader or its successor is then isolated, so that it does not notice the election.
  */
 export function abandonedHandover(stream: Stream, { nodes, pace, timeoutUs }: AttackedCluster): readonly Fault[] {
   const when: When = { point: 'hands-over' satisfies PointName, nth: 1 + stream.below(8), side: 'before' };
@@ -141,8 +143,8 @@ export function abandonedHandover(stream: Stream, { nodes, pace, timeoutUs }: At
 }
 
 /**
- * Messages to a leader are held back, and a little later it can't reach the others any more. They elect a new leader. Then the
- * old one receives late replies to its own messages first.
+ * Messages to a leader are held back, and a little later it can't reach the others any more. They elect a new leader.
+ * Then the old one receives late replies to its own messages first.
  */
 export function leaderStalled(stream: Stream, { nodes, timeoutUs }: AttackedCluster): readonly Fault[] {
   const when = moment(stream, 'leader-commits', 7);
@@ -155,8 +157,8 @@ export function leaderStalled(stream: Stream, { nodes, timeoutUs }: AttackedClus
 }
 
 /**
- * A follower receives no entries for a while, but still gets heartbeats. Its log may end with entries that the leader does
- * not have.
+ * A follower receives no entries for a while, but still gets heartbeats. Its log may end with entries that the leader
+ * does not have.
  */
 export function onlyHeartbeats(stream: Stream, { nodes }: AttackedCluster): readonly Fault[] {
   const first = 1 + stream.below(64);

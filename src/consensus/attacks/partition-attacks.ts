@@ -31,8 +31,8 @@ export function leaderMissedBySome(stream: Stream, { nodes }: AttackedCluster): 
 }
 
 /**
- * A leader no longer hears anybody. All others start an election at the same moment, so that none of them wins. They have no
- * leader then, but still receive the messages of the old one.
+ * A leader no longer hears anybody. All others start an election at the same moment, so that none of them wins. They
+ * have no leader then, but still receive the messages of the old one.
  */
 export function unheardElection(stream: Stream, { nodes, pace, timeoutUs }: AttackedCluster): readonly Fault[] {
   const when = moment(stream, 'leader-commits', 4);
@@ -50,8 +50,9 @@ export function unheardElection(stream: Stream, { nodes, pace, timeoutUs }: Atta
 }
 
 /**
- * One node can't be reached until the heal. Again and again, another one loses contact for a short time, and the leader adds an entry
- * then. Of three nodes, only this leader can win the next election, so the other one must vote for it soon.
+ * One node can't be reached until the heal. Again and again, another one loses contact for a short time, and the leader
+ * adds an entry then. Of three nodes, only this leader can win the next election, so the other one must vote for it
+ * soon.
  */
 export function contactLost(stream: Stream, { nodes, timeoutUs }: AttackedCluster): readonly Fault[] {
   const when = moment(stream, 'leader-commits', 3);

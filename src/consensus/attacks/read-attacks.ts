@@ -33,8 +33,8 @@ export function leaderUsurped(stream: Stream, { nodes, pace, timeoutUs }: Attack
 }
 
 /**
- * A leader has asked another node to take over, and is isolated when the request has arrived. It does not notice that it is
- * deposed.
+ * A leader has asked another node to take over, and is isolated when the request has arrived. It does not notice that
+ * it is deposed.
  */
 export function handoverUnnoticed(stream: Stream, { pace, timeoutUs }: AttackedCluster): readonly Fault[] {
   const when: When = { point: 'hands-over' satisfies PointName, nth: 1 + stream.below(8), side: 'after' };
@@ -48,7 +48,10 @@ export function leaderPaused(stream: Stream, { timeoutUs }: AttackedCluster): re
   return [{ when, type: 'pause', node: 'subject', forUs: stream.between(timeoutUs, 3 * timeoutUs) }];
 }
 
-/** Each write blocks an isolated leader for less than an election timeout. Only several writes together outlast its lease. */
+/**
+ * Each write blocks an isolated leader for less than an election timeout. Only several writes together outlast its
+ * lease.
+ */
 export function leaderBlocked(stream: Stream, { timeoutUs }: AttackedCluster): readonly Fault[] {
   const when = moment(stream, 'leader-commits', 6);
   const blockUs = stream.between(Math.floor(timeoutUs / 3), Math.floor((timeoutUs * 2) / 3));

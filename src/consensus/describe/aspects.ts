@@ -1,6 +1,7 @@
 /**
- * Names for the aspects of a node. A change says which aspects it sets and which it depends on (`Change` in `kernel/trace.ts`), and
- * explanations find causes by them. Votes belong to a term and entries to an index, so that later ones do not replace them.
+ * Names for the aspects of a node. A change says which aspects it sets and which it depends on (`Change` in
+ * `kernel/trace.ts`), and explanations find causes by them. Votes belong to a term and entries to an index, so that
+ * later ones do not replace them.
  */
 import type { NodeId } from '../../protocol.ts';
 

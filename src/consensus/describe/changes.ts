@@ -1,6 +1,6 @@
 /**
- * Describes how each step has changed a node, with the causes of each change, for timelines and explanations. The changes are
- * those that the facts about the step tell.
+ * Describes how each step has changed a node, with the causes of each change, for timelines and explanations. The
+ * changes are those that the facts about the step tell.
  */
 import type { Configuration, LogEntry, Meaning, NodeContract, NodeState } from '../../facts/contract.ts';
 import { Facts } from '../../facts/facts.ts';
@@ -52,7 +52,10 @@ function lifeOf({ currentTerm: term, votedFor, log: { lastIndex } }: NodeView): 
   return { term, votedFor, lastIndex };
 }
 
-/** For callers that do not know the event of a step. Then only snapshots that arrive from a leader are described differently. */
+/**
+ * For callers that do not know the event of a step. Then only snapshots that arrive from a leader are described
+ * differently.
+ */
 const NO_EVENT: NodeEvent = { type: 'timer', nowUs: 0, wallUs: 0, timer: '' };
 
 /** What the facts of a step do not tell. */
@@ -165,7 +168,8 @@ class StepChanges {
         {
           text: resumes
             ? `continues as leader of term ${currentTerm}`
-            : `becomes leader of term ${currentTerm}${votes.length === 0 ? '' : ` (votes: ${votes.toSorted((a, b) => a - b).join(', ')})`}`,
+            : 'becomes leader of term ' +
+              `${currentTerm}${votes.length === 0 ? '' : ` (votes: ${votes.toSorted((a, b) => a - b).join(', ')})`}`,
           sets: ['role', leadOf(currentTerm)],
           // The other nodes must follow its log as it is at this moment.
           needs: [tallyOf(currentTerm), 'configuration', entryOf(log.lastIndex)],
@@ -291,7 +295,8 @@ class StepChanges {
     if (removedFrom !== null) {
       const count = this.removed - removedFrom + 1;
       const entries = entriesOf(removedFrom, this.removed);
-      const text = `truncates its log from index ${removedFrom} (removes ${count === 1 ? '1 entry' : `${count} entries`})`;
+      const text =
+        `truncates its log from index ${removedFrom} (removes ` + `${count === 1 ? '1 entry' : `${count} entries`})`;
       told.push({ text, sets: entries, needs: entries, heard: [lead] });
     }
     if (appendedFrom !== null) {
@@ -307,7 +312,10 @@ class StepChanges {
     const [only] = entries;
     if (entries.length === 1 && only !== undefined)
       return `appends entry ${first} (term ${only.term}, ${this.tellCommand(only.command)})`;
-    return `appends entries ${first} to ${first + entries.length - 1} (terms ${entries.map(({ term }) => term).join(' ')})`;
+    return (
+      `appends entries ${first} ` +
+      `to ${first + entries.length - 1} (terms ${entries.map(({ term }) => term).join(' ')})`
+    );
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * Draws nodes from their description. A node's state changes in place, so a picture copies the values that it shows. Log entries
- * are immutable and shared, and become cells when a reader looks at them.
+ * Draws nodes from their description. A node's state changes in place, so a picture copies the values that it shows.
+ * Log entries are immutable and shared, and become cells when a reader looks at them.
  */
 import type { FollowerProgress, LogEntry, NodeContract, NodeState } from '../../facts/contract.ts';
 import { Facts } from '../../facts/facts.ts';

@@ -10,7 +10,10 @@ export function tellConfiguration({ voters, oldVoters, learners }: Configuration
   return `${all}${learners.length === 0 ? '' : `, ${listOf('learner', learners)}`}`;
 }
 
-/** How many of `granted` count: `2 of 3 votes`; while it is joint, `1 of 2 votes of the old voters and 2 of 3 of the new`. */
+/**
+ * How many of `granted` count: `2 of 3 votes`; while it is joint, `1 of 2 votes of the old voters and 2 of 3 of the
+ * new`.
+ */
 export function tellTally({ voters, oldVoters }: Configuration, granted: readonly number[], votes: string): string {
   const tally = (set: readonly number[]): string => {
     const { length } = set.filter((voter) => granted.includes(voter));

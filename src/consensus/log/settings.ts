@@ -148,7 +148,9 @@ export function checkSettings(settings: RaftSettings): readonly SettingsProblem[
     });
   }
   if (heartbeatUs >= electionTimeoutMinUs) {
-    const problem = `must be below electionTimeoutMinUs (${electionTimeoutMinUs}), otherwise followers start elections while the leader works`;
+    const problem =
+      `must be below electionTimeoutMinUs (${electionTimeoutMinUs}), ` +
+      'otherwise followers start elections while the leader works';
     problems.push({ path: 'heartbeatUs', problem });
   }
   checkLeases(settings, problems);

@@ -120,7 +120,8 @@ export const raftProfiles: readonly Profile<Raft>[] = [
   {
     name: 'default',
     description:
-      'One to seven nodes and every kind of fault that Raft must tolerate. Most runs are drawn from the other profiles.',
+      'One to seven nodes and every kind of fault that Raft must tolerate. ' +
+      'Most runs are drawn from the other profiles.',
     // Half of the sizes are even, because only these reveal code that takes half of the nodes for a majority.
     sizes: [1, 2, 3, 3, 3, 4, 4, 4, 4, 5, 5, 6, 6, 7],
     faults: GENERAL_FAULTS,
@@ -166,7 +167,8 @@ export const raftProfiles: readonly Profile<Raft>[] = [
   {
     name: 'membership',
     description:
-      'Clusters whose membership changes all the time, even ones most of all, with partitions and crashes in the middle of it.',
+      'Clusters whose membership changes all the time, even ones most of all, ' +
+      'with partitions and crashes in the middle of it.',
     sizes: [1, 2, 3, 4, 4, 4, 6],
     faults: [
       'crash',
@@ -207,7 +209,8 @@ export const raftProfiles: readonly Profile<Raft>[] = [
   {
     name: 'reads',
     description:
-      'Clients that mostly read, in every way there is, while leaders are cut off, stand still or have clocks that run apart.',
+      'Clients that mostly read, in every way there is, while leaders are cut off, ' +
+      'stand still or have clocks that run apart.',
     sizes: [3, 3, 5],
     faults: [
       'crash',
@@ -257,7 +260,8 @@ export const raftProfiles: readonly Profile<Raft>[] = [
   {
     name: 'leases',
     description:
-      'Clients that read by lease, while an operator transfers the leadership and the requests to take over arrive late.',
+      'Clients that read by lease, ' +
+      'while an operator transfers the leadership and the requests to take over arrive late.',
     sizes: [3, 3, 3, 5],
     faults: ['drift', 'duplication', 'heavy-tail'],
     always: ['attack'],
@@ -349,7 +353,8 @@ export const raftProfiles: readonly Profile<Raft>[] = [
   {
     name: 'snapshots',
     description:
-      'Logs that are compacted all the time, followers that lack what was compacted, and chunks that are doubled, late or lost in a crash.',
+      'Logs that are compacted all the time, followers that lack what was compacted, ' +
+      'and chunks that are doubled, late or lost in a crash.',
     sizes: [3, 3, 4, 5],
     faults: ['crash', 'pause', 'partition', 'one-way-cut', 'clog', 'slow-disk', 'fire-timer', 'torn-write'],
     always: ['attack', 'loss', 'duplication', 'heavy-tail'],
@@ -383,7 +388,8 @@ export const raftProfiles: readonly Profile<Raft>[] = [
   {
     name: 'sessions',
     description:
-      'Clients whose sessions are over before they ask again, because the answer to what they asked was late or is lost.',
+      'Clients whose sessions are over before they ask again, ' +
+      'because the answer to what they asked was late or is lost.',
     sizes: [3, 3, 5],
     faults: [
       'crash',
@@ -444,7 +450,8 @@ export const raftProfiles: readonly Profile<Raft>[] = [
   {
     name: 'elections',
     description:
-      'Elections as in the paper, with long timeouts that differ little, clocks that differ more, and nodes that come back from far behind.',
+      'Elections as in the paper, with long timeouts that differ little, clocks that differ more, ' +
+      'and nodes that come back from far behind.',
     sizes: [3, 4, 5, 5],
     faults: ['crash', 'partition', 'one-way-cut', 'fire-timer', 'loss', 'duplication', 'heavy-tail'],
     always: ['attack'],
@@ -470,7 +477,8 @@ export const raftProfiles: readonly Profile<Raft>[] = [
   {
     name: 'partitions',
     description:
-      'Nodes that hear some of the others and not the rest, or one way only, for a long time, and nothing else that is amiss.',
+      'Nodes that hear some of the others and not the rest, or one way only, ' +
+      'for a long time, and nothing else that is amiss.',
     sizes: [3, 3, 4, 5, 5, 7],
     faults: ['duplication', 'heavy-tail'],
     always: ['attack'],
@@ -496,7 +504,8 @@ export const raftProfiles: readonly Profile<Raft>[] = [
   {
     name: 'interruptions',
     description:
-      'Elections that are interrupted by the crash of a voter, or by a short loss of contact, and nothing else that is amiss.',
+      'Elections that are interrupted by the crash of a voter, ' +
+      'or by a short loss of contact, and nothing else that is amiss.',
     sizes: [3, 3, 3, 5],
     faults: [],
     always: ['attack'],

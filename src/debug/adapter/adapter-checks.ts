@@ -1,6 +1,6 @@
 /**
- * Tests the adapter of a Raft library, before anybody blames the library. Each check looks for one mistake that adapters often
- * have, and says what to do about it.
+ * Tests the adapter of a Raft library, before anybody blames the library. Each check looks for one mistake that
+ * adapters often have, and says what to do about it.
  */
 import { isPlain } from '../../base/equal.ts';
 import type { Violation } from '../../facts/checker.ts';
@@ -33,7 +33,10 @@ type Check = Omit<AdapterCheck, 'problem' | 'seen'> & { readonly find: Find };
 type Find = (system: System, seeds: number) => Found | null;
 type Found = Pick<AdapterCheck, 'seen'> & { readonly problem: string };
 
-/** Runs the checks, one after the other, with this number of seeds for each. An endless loop ends them, because it takes too long. */
+/**
+ * Runs the checks, one after the other, with this number of seeds for each. An endless loop ends them, because it takes
+ * too long.
+ */
 export function* checkAdapter(system: System, seeds = 20): Generator<AdapterCheck, void> {
   for (const { find, ...check } of CHECKS) {
     const found = attempt(find, system, seeds);
@@ -60,7 +63,8 @@ const CHECKS: readonly Check[] = [
   {
     name: 'a cluster without faults elects a leader and answers its clients',
     advice:
-      'Look at the timeline of this run. Usually something that the library requested is not carried out, or a message is not passed on.',
+      'Look at the timeline of this run. ' +
+      'Usually something that the library requested is not carried out, or a message is not passed on.',
     find: violating('calm', () => true),
   },
   {
@@ -71,13 +75,15 @@ const CHECKS: readonly Check[] = [
   {
     name: 'equal events give equal results',
     advice:
-      'Take all random numbers and times from the host, use no threads, and never depend on the order of a hash map. If that is impossible, declare that runs are not repeatable.',
+      'Take all random numbers and times from the host, use no threads, ' +
+      'and never depend on the order of a hash map. If that is impossible, declare that runs are not repeatable.',
     find: notRepeatable,
   },
   {
     name: 'it works without randomness',
     advice:
-      'Shrunk cases have no randomness: they have no seed, and the random numbers of the host are the same in each run. Use these numbers.',
+      'Shrunk cases have no randomness: ' +
+      'they have no seed, and the random numbers of the host are the same in each run. Use these numbers.',
     find: needsRandomness,
   },
   {
@@ -88,7 +94,8 @@ const CHECKS: readonly Check[] = [
   {
     name: 'it stores what a message promises before it sends the message',
     advice:
-      'Send votes and acknowledgements only after the write that they depend on is durable: in its callback, or after writeAndWait.',
+      'Send votes and acknowledgements only after the write that they depend on is durable: ' +
+      'in its callback, or after writeAndWait.',
     find: violating('crashes', ({ checker }) => checker === 'persist-before-send'),
   },
   {
@@ -99,7 +106,8 @@ const CHECKS: readonly Check[] = [
   {
     name: 'it starts again from every prefix of its journal',
     advice:
-      'Restore the term, the vote, the snapshot and the entries, in this order, and begin to apply entries after the snapshot.',
+      'Restore the term, the vote, the snapshot and the entries, in this order, ' +
+      'and begin to apply entries after the snapshot.',
     find: cannotRestart,
   },
   {
@@ -191,7 +199,8 @@ function commitsAhead(system: System, seeds: number): Found | null {
         commitAhead,
       } = state;
       problems.push(
-        `Node ${node} reported the commit index ${lastIndex + commitAhead}, but the log that it had written ended at index ${lastIndex}.`,
+        `Node ${node} reported the commit index ${lastIndex + commitAhead}, ` +
+          `but the log that it had written ended at index ${lastIndex}.`,
       );
     },
   });
@@ -299,7 +308,9 @@ function wrongTimeout(system: System): Found | null {
       return { problem: `A node that hears from nobody did not start an election within ${4 * electionTicks} ticks.` };
     if (ticks < electionTicks - 1 || ticks > 2 * electionTicks + 1) {
       return {
-        problem: `A node that hears from nobody started an election after ${Math.round(ticks)} ticks, but the election timeout is ${electionTicks} ticks.`,
+        problem:
+          `A node that hears from nobody started an election after ${Math.round(ticks)} ticks, ` +
+          `but the election timeout is ${electionTicks} ticks.`,
       };
     }
     waits.add(node.nowUs);

@@ -1,6 +1,6 @@
 /**
- * Runs one node without any others: all messages that it sends are lost, and every write is durable at once. It has the clock and
- * the timers that it needs.
+ * Runs one node without any others: all messages that it sends are lost, and every write is durable at once. It has the
+ * clock and the timers that it needs.
  */
 import type { BootContext, Effect, Micros, NodeEvent, Protocol } from '../../protocol.ts';
 

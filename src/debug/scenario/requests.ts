@@ -67,7 +67,10 @@ function obstacleOf({ node, command, isReceived, answer }: Asked): string | null
     case 'fail':
       return `node ${node} refused ${request} (${given.reason.replaceAll('-', ' ')})`;
     case 'redirect':
-      return `node ${node} refused ${request} because it is not the leader${given.to === undefined ? '' : ` (node ${given.to} is)`}`;
+      return (
+        `node ${node} refused ${request} ` +
+        `because it is not the leader${given.to === undefined ? '' : ` (node ${given.to} is)`}`
+      );
     case 'unknown':
       return `node ${node} does not know the outcome of ${request}`;
   }

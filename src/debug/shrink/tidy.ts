@@ -90,8 +90,8 @@ function rounded(fault: Fault, gridUs: Micros): Fault {
 }
 
 /**
- * Renumbers nodes and clients as 1, 2, 3 and so on, in their order. A system can have another first node. Nodes are renumbered only if the system
- * supports it.
+ * Renumbers nodes and clients as 1, 2, 3 and so on, in their order. A system can have another first node. Nodes are
+ * renumbered only if the system supports it.
  */
 export function counted(testCase: Case, system: System): readonly Case[] {
   const { nodes } = testCase.plan;

@@ -1,6 +1,6 @@
 /**
- * Checks that every request that is sent after all faults have ended gets an answer (Raft §5.4.3, §8). Clients notice this
- * without looking into any node. A run that did not complete its plan is not judged.
+ * Checks that every request that is sent after all faults have ended gets an answer (Raft §5.4.3, §8). Clients notice
+ * this without looking into any node. A run that did not complete its plan is not judged.
  */
 import { PROBE } from '../../kernel/clients.ts';
 import type { Micros } from '../../protocol.ts';

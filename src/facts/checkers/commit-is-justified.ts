@@ -52,7 +52,9 @@ export class CommitIsJustified implements Checker {
         checker: this,
         clause: 'entry-of-older-term',
         kinds: ['commit'],
-        message: `Node ${id}, the leader of term ${currentTerm}, advanced its commit index to ${commitIndex}, an entry of term ${term}. A leader may commit only entries of its own term by counting replicas.`,
+        message:
+          `Node ${id}, the leader of term ${currentTerm}, advanced its commit index to ${commitIndex}, ` +
+          `an entry of term ${term}. A leader may commit only entries of its own term by counting replicas.`,
         source: 'Raft §5.4.2, Fig. 8',
         node: id,
       });
@@ -72,7 +74,9 @@ export class CommitIsJustified implements Checker {
       checker: this,
       clause: configuration.oldVoters === null ? 'not-on-a-quorum' : 'not-on-both-quorums',
       kinds: [kind],
-      message: `Node ${id}, the leader of term ${currentTerm}, ${did} ${index}, but only ${held} of ${voters.length} voters have ever had that entry, and all entries before it, on disk.`,
+      message:
+        `Node ${id}, the leader of term ${currentTerm}, ${did} ${index}, ` +
+        `but only ${held} of ${voters.length} voters have ever had that entry, and all entries before it, on disk.`,
       source: configuration.oldVoters === null ? 'Raft §5.3, §5.4.2' : 'Raft §6',
       node: id,
     });

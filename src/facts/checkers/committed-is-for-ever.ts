@@ -28,7 +28,9 @@ export class CommittedIsForEver implements Checker {
       checker: this,
       clause: 'committed-entry-dropped',
       kinds: ['truncate'],
-      message: `Node ${node.id} removed or replaced log entries from index ${fromIndex} on, although it knew that the log was committed up to index ${committed}.`,
+      message:
+        `Node ${node.id} removed or replaced log entries from index ${fromIndex} on, ` +
+        `although it knew that the log was committed up to index ${committed}.`,
       source: 'Raft Fig. 3, §5.4',
       node: node.id,
       involves: known(this.context.ghosts.committed(fromIndex)?.event),
@@ -55,7 +57,9 @@ export class CommittedIsForEver implements Checker {
       checker: this,
       clause: 'committed-twice',
       kinds: ['commit'],
-      message: `Node ${id} committed an entry of term ${log.termAt(index)} at index ${index}, but a different log, with an entry of term ${before.term} at that index, had been committed before.`,
+      message:
+        `Node ${id} committed an entry of term ${log.termAt(index)} at index ${index}, but a different log, ` +
+        `with an entry of term ${before.term} at that index, had been committed before.`,
       source: 'Raft Fig. 3, State Machine Safety',
       node: id,
       involves: known(before.event),

@@ -81,7 +81,9 @@ export class CommittedOnQuorum implements Checker {
       checker: this,
       clause: 'quorum-without-committed',
       kinds: [kind],
-      message: `Node ${id} knows that the log is committed up to index ${index}, but ${lacking} of the ${voters.length} voters have not stored the log up to that index. They could elect a leader that lacks committed entries.`,
+      message:
+        `Node ${id} knows that the log is committed up to index ${index}, but ${lacking} of the ${voters.length} ` +
+        'voters have not stored the log up to that index. They could elect a leader that lacks committed entries.',
       source: "Raft §5.4.3; etcd's specification, CommittedIsDurable",
       node: id,
     });

@@ -65,7 +65,8 @@ export class ConfigurationRules implements Checker {
         'quorums-do-not-meet',
         'append',
         'dissertation §4.1, Fig. 4.3',
-        `${start} with the voters ${inWords(entry)}; before, they were ${inWords(previous)}. A majority of the old voters and a majority of the new ones may have no node in common.`,
+        `${start} with the voters ${inWords(entry)}; before, they were ${inWords(previous)}. ` +
+          'A majority of the old voters and a majority of the new ones may have no node in common.',
       );
     }
   }

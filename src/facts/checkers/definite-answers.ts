@@ -35,7 +35,9 @@ export class DefiniteAnswers implements Checker {
   }
 
   private tell({ client, number }: Asked, clause: string, kind: string, index: number, node?: number): void {
-    const message = `Operation ${number} of client ${client ?? 'nobody'} took effect at index ${index}, but its client was told that it had definitely failed.`;
+    const message =
+      `Operation ${number} of client ${client ?? 'nobody'} took effect at index ${index}, ` +
+      'but its client was told that it had definitely failed.';
     const source = 'Jepsen: ok, fail and info';
     this.context.report({
       checker: this,

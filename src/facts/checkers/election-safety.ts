@@ -23,7 +23,9 @@ export class ElectionSafety implements Checker {
       checker: this,
       clause: 'two-leaders-in-one-term',
       kinds: ['becomeLeader'],
-      message: `Node ${node.id} became leader of term ${node.currentTerm}, but node ${first} had already become leader of that term.`,
+      message:
+        `Node ${node.id} became leader of term ${node.currentTerm}, ` +
+        `but node ${first} had already become leader of that term.`,
       source: 'Raft Fig. 3, Election Safety',
       node: node.id,
       involves: known(ghosts.electionOf(node.currentTerm)),

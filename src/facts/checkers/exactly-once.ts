@@ -29,7 +29,9 @@ export class ExactlyOnce implements Checker {
       checker: this,
       clause: 'took-effect-twice',
       kinds: ['apply'],
-      message: `Command ${asked.sequence} of session ${asked.session} took effect at index ${index} on node ${node.id}, but it had already taken effect at index ${first}.`,
+      message:
+        `Command ${asked.sequence} of session ${asked.session} took effect at index ${index} on node ${node.id}, ` +
+        `but it had already taken effect at index ${first}.`,
       source: SOURCE,
       node: node.id,
       involves: known(ghosts.applied(first)?.event),
@@ -49,7 +51,8 @@ export class ExactlyOnce implements Checker {
       effect !== position
         ? [
             'answered-another-index',
-            `${start} index ${position}, but it ${effect === undefined ? 'never took effect' : `took effect at index ${effect}`}.`,
+            `${start} index ${position}, ` +
+              `but it ${effect === undefined ? 'never took effect' : `took effect at index ${effect}`}.`,
           ]
         : ['answered-another-value', `${start} a different value than before.`];
     report({

@@ -20,7 +20,9 @@ export class LeaderAppendOnly implements Checker {
       checker: this,
       clause: 'leader-truncated',
       kinds: ['truncate'],
-      message: `Node ${node.id}, the leader of term ${node.currentTerm}, removed or replaced entries ${fromIndex} to ${previousLastIndex} of its own log.`,
+      message:
+        `Node ${node.id}, the leader of term ${node.currentTerm}, ` +
+        `removed or replaced entries ${fromIndex} to ${previousLastIndex} of its own log.`,
       source: 'Raft Fig. 3, Leader Append-Only',
       node: node.id,
     });
@@ -35,7 +37,9 @@ export class LeaderAppendOnly implements Checker {
       checker: this,
       clause: 'foreign-term-appended',
       kinds: ['append'],
-      message: `Node ${node.id}, the leader of term ${node.currentTerm}, appended an entry of another term (${term}) at index ${index}.`,
+      message:
+        `Node ${node.id}, the leader of term ${node.currentTerm}, ` +
+        `appended an entry of another term (${term}) at index ${index}.`,
       source: 'Raft §5.3',
       node: node.id,
     });

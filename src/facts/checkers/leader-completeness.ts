@@ -55,7 +55,9 @@ export class LeaderCompleteness implements Checker {
       checker: this,
       clause: 'committed-entry-missing',
       kinds: [kind],
-      message: `${what} lacks committed entries: the log was committed${inTerm} up to index ${index}, an entry of term ${term}.`,
+      message:
+        `${what} lacks committed entries: ` +
+        `the log was committed${inTerm} up to index ${index}, an entry of term ${term}.`,
       source: 'Raft Fig. 3, Leader Completeness; §5.4.3',
       node: leader.id,
       involves: known(event, ghosts.electionOf(leader.currentTerm)),

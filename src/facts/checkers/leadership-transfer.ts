@@ -63,7 +63,10 @@ export class LeadershipTransfer implements Checker {
       checker: this,
       clause: 'lead-given-up-in-vain',
       kinds: ['stepDown'],
-      message: `Node ${id}, the leader of term ${term}, gave up its leadership to node ${target}, but node ${target} cannot win the election, because it lacks entries that are committed (up to index ${index}). So term ${currentTerm} starts without a leader.`,
+      message:
+        `Node ${id}, the leader of term ${term}, gave up its leadership to node ${target}, ` +
+        `but node ${target} cannot win the election, because it lacks entries that are committed (up ` +
+        `to index ${index}). So term ${currentTerm} starts without a leader.`,
       source: 'Raft §5.4.1; dissertation §3.10',
       node: id,
     });

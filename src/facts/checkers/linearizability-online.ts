@@ -81,7 +81,10 @@ export class LinearizabilityOnline implements Checker {
       checker: this,
       clause,
       kinds: [asked.way],
-      message: `Operation ${asked.number} of client ${asked.client ?? 'nobody'} ${what}, but operation ${behind.asked.number} of client ${behind.asked.client ?? 'nobody'} had completed at index ${behind.position} before it started.`,
+      message:
+        `Operation ${asked.number} of client ${asked.client ?? 'nobody'} ${what}, ` +
+        `but operation ${behind.asked.number} ` +
+        `of client ${behind.asked.client ?? 'nobody'} had completed at index ${behind.position} before it started.`,
       source: 'Raft §8; dissertation §6.4',
       evidence: evidence([behind, completed]),
       involves: known(behind.event, began),

@@ -31,8 +31,8 @@ const MOST_VOTERS = 10;
 
 /**
  * `spanUs`: the length of a span, which is many election timeouts. `lateUs`: how long a leader can be silent
- * before a follower may time out. `returnsWithinUs`: if the last leader is in contact with a majority, there must be a leader after this
- * time. It has the newest log, so only a split vote can prevent its election.
+ * before a follower may time out. `returnsWithinUs`: if the last leader is in contact with a majority, there must be a
+ * leader after this time. It has the newest log, so only a split vote can prevent its election.
  */
 export class LivenessUnderPartitions implements Checker {
   readonly name = 'liveness-under-partitions';
@@ -196,7 +196,9 @@ export class LivenessUnderPartitions implements Checker {
   private tell(clause: string, what: string, node?: NodeView): void {
     const connected = this.majority();
     if (connected === undefined) return;
-    const message = `For ${(this.context.moment.nowUs - this.sinceUs) / 1000} ms, nodes ${connected.join(', ')} (a majority of the voters) were all connected to each other, and there was no other fault. But the cluster ${what}.`;
+    const message =
+      `For ${(this.context.moment.nowUs - this.sinceUs) / 1000} ms, nodes ${connected.join(', ')} (a majority ` +
+      `of the voters) were all connected to each other, and there was no other fault. But the cluster ${what}.`;
     const source = 'Howard & Abraham 2020; dissertation §6.2, §9.6';
     this.context.report({
       checker: this,

@@ -25,7 +25,9 @@ export class LogMatching implements Checker {
       checker: this,
       clause: 'prefixes-differ',
       kinds: ['append'],
-      message: `Node ${node.id} appended an entry of term ${term} at index ${index}, but another log with an entry of the same term at that index has different contents up to there.`,
+      message:
+        `Node ${node.id} appended an entry of term ${term} at index ${index}, ` +
+        'but another log with an entry of the same term at that index has different contents up to there.',
       source: 'Raft Fig. 3, Log Matching',
       node: node.id,
       involves: known(ghosts.prefixEvent(index, term)),

@@ -39,7 +39,8 @@ export class MonotonicLogTerms implements Checker {
     const message =
       term < before
         ? `Node ${node.id} appended an entry of term ${term} at index ${index}, after one of term ${before}.`
-        : `Node ${node.id} has an entry of term ${term} at index ${index}, but is itself still in term ${node.currentTerm}.`;
+        : `Node ${node.id} has an entry of term ${term} at index ${index}, ` +
+          `but is itself still in term ${node.currentTerm}.`;
     const clause = term < before ? 'term-fell' : 'term-not-reached';
     this.context.report({ checker: this, clause, kinds: ['append'], message, source: SOURCE, node: node.id });
   }

@@ -8,8 +8,9 @@ import { type CheckContext, type Checker, known } from '../checker.ts';
 import type { NodeView } from '../views.ts';
 
 /**
- * `committedByNewVoters`: new voters are used from the time at which the leader adds them to its log. So a majority of them has
- * committed all earlier entries too. If they are used only when their entry is applied, the previous voters may have done that.
+ * `committedByNewVoters`: new voters are used from the time at which the leader adds them to its log. So a majority of
+ * them has committed all earlier entries too. If they are used only when their entry is applied, the previous voters
+ * may have done that.
  */
 export class NoAcknowledgedWriteLost implements Checker {
   readonly name = 'no-acknowledged-write-lost';
@@ -63,8 +64,8 @@ export class NoAcknowledgedWriteLost implements Checker {
   }
 
   /**
-   * Whether enough voters can have the entry. If the previous voters may have committed it, half of them are enough, because the
-   * others are no majority.
+   * Whether enough voters can have the entry. If the previous voters may have committed it, half of them are enough,
+   * because the others are no majority.
    */
   private isSafe(voters: readonly NodeId[], lacking: readonly NodeId[]): boolean {
     const having = voters.filter((voter) => !lacking.includes(voter)).length;

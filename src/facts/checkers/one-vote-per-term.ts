@@ -30,7 +30,9 @@ export class OneVotePerTerm implements Checker {
       checker: this,
       clause: 'two-votes-in-one-term',
       kinds: ['grant'],
-      message: `Node ${node.id} granted its vote in term ${term} to node ${candidate}, but had already granted it to node ${first}.`,
+      message:
+        `Node ${node.id} granted its vote in term ${term} to node ${candidate}, ` +
+        `but had already granted it to node ${first}.`,
       source: SOURCE,
       node: node.id,
       involves: known(ghosts.voteEvent(node.id, term)),

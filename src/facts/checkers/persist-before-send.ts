@@ -7,8 +7,8 @@
  * The checker covers votes, and acknowledgements of log entries and installed snapshots. A refusal or an
  * empty acknowledgement contains a term too, but that term promises nothing that could be broken.
  *
- * A node can vote in a term, learn of a later one, and write only that. Then it never votes in the earlier term again, so the
- * later term stands for the vote.
+ * A node can vote in a term, learn of a later one, and write only that. Then it never votes in the earlier term again,
+ * so the later term stands for the vote.
  */
 import type { NodeId } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
@@ -107,8 +107,8 @@ type AckClause = 'term-not-written' | 'entry-not-written' | 'other-entry-written
 function brokenByAck(node: NodeView, term: number, matchIndex: number, journal: JournalView): AckClause | null {
   const { log } = journal;
   if (matchIndex > 0 && journal.term < term) return 'term-not-written';
-  // In the leader's term, the node never removes entries that it has acknowledged. If the node is in another term already,
-  // its logs may have changed since.
+  // In the leader's term, the node never removes entries that it has acknowledged. If the node is in another term
+  // already, its logs may have changed since.
   if (node.currentTerm !== term) return null;
   if (matchIndex > log.lastIndex) return 'entry-not-written';
   if (!isShown(node.log, matchIndex) || !isShown(log, matchIndex)) return null;

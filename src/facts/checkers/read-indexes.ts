@@ -1,7 +1,7 @@
 /**
- * Checks the index from which a read is served: it must be at least the highest index that any node had applied when the read
- * reached its node (dissertation §6.4). Otherwise, the read can miss a write that was acknowledged before it. This finds such
- * reads even if no client happens to notice.
+ * Checks the index from which a read is served: it must be at least the highest index that any node had applied when
+ * the read reached its node (dissertation §6.4). Otherwise, the read can miss a write that was acknowledged before it.
+ * This finds such reads even if no client happens to notice.
  */
 import type { RequestId } from '../../protocol.ts';
 import { type CheckContext, type Checker, known } from '../checker.ts';
@@ -48,7 +48,9 @@ export class ReadIndexes implements Checker {
       checker: this,
       clause: 'stale-index',
       kinds: [way],
-      message: `Node ${id} may answer a read once it has applied index ${index}. But when it received the read, index ${asked.applied} had already been applied.`,
+      message:
+        `Node ${id} may answer a read once it has applied index ${index}. ` +
+        `But when it received the read, index ${asked.applied} had already been applied.`,
       source: 'dissertation §6.4',
       node: id,
       involves: known(asked.appliedIn, asked.event),

@@ -1,10 +1,12 @@
 /**
- * Checks that a healthy cluster answers every request that has reached its leader: operations, reads, membership changes and
- * leadership transfers (Raft §8). Reads from followers must be answered by any node. A node may also answer that it can't help.
+ * Checks that a healthy cluster answers every request that has reached its leader: operations, reads, membership
+ * changes and leadership transfers (Raft §8). Reads from followers must be answered by any node. A node may also answer
+ * that it can't help.
  *
- * Time counts only while the cluster is healthy: all links are open, a majority of the voters runs, there is one leader, and no
- * fault or election happens. A request may have to wait until many others have been replicated. So time starts again whenever a
- * node appends or commits an entry that was requested before it. Requests are judged in the order of their arrival.
+ * Time counts only while the cluster is healthy: all links are open, a majority of the voters runs, there is one
+ * leader, and no fault or election happens. A request may have to wait until many others have been replicated. So time
+ * starts again whenever a node appends or commits an entry that was requested before it. Requests are judged in the
+ * order of their arrival.
  */
 import type { Micros, NodeId } from '../../protocol.ts';
 import { type CheckContext, type Checker, known } from '../checker.ts';
@@ -171,7 +173,10 @@ export class RequestsAreAnswered implements Checker {
     );
   }
 
-  /** A leader can serve reads only after it has committed an entry of its term. If it adds none itself, a client must write. */
+  /**
+   * A leader can serve reads only after it has committed an entry of its term. If it adds none itself, a client must
+   * write.
+   */
   private needsWrite(): boolean {
     const [leader] = this.context.ghosts.leaders;
     if (leader === undefined || this.waiting[0]?.asked.kind !== 'read') return false;

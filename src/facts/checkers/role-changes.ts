@@ -65,7 +65,8 @@ export class RoleChanges implements Checker {
       node,
       'vote-changed',
       'vote',
-      `Node ${id} changed its vote in term ${currentTerm} from node ${previous} to ${votedFor === null ? 'no vote' : `node ${votedFor}`}.`,
+      `Node ${id} changed its vote in term ${currentTerm} from node ${previous} ` +
+        `to ${votedFor === null ? 'no vote' : `node ${votedFor}`}.`,
     );
   }
 

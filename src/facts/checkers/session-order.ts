@@ -56,7 +56,9 @@ export class SessionOrder implements Checker {
       checker: this,
       clause: 'went-back-in-time',
       kinds: [way],
-      message: `Operation ${number} of client ${client} read the state at index ${position}, but this client had already seen index ${least.position}.`,
+      message:
+        `Operation ${number} of client ${client} read the state at index ${position}, ` +
+        `but this client had already seen index ${least.position}.`,
       source: 'dissertation §6.3, §6.4',
       involves: known(least.event),
     });

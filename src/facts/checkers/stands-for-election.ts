@@ -1,10 +1,10 @@
 /**
- * Checks that voters without a leader start elections (Raft §5.2). A voter waits for at most one election timeout after it has
- * heard from the leader of its term, has voted, or has started an election itself. If a majority of the voters waits for several
- * times as long, the cluster has no leader, and nobody tries to change that.
+ * Checks that voters without a leader start elections (Raft §5.2). A voter waits for at most one election timeout after
+ * it has heard from the leader of its term, has voted, or has started an election itself. If a majority of the voters
+ * waits for several times as long, the cluster has no leader, and nobody tries to change that.
  *
- * This holds whatever the network does, because each node decides it by its own clock. Only a pause can delay it, or a disk that
- * the node waits for.
+ * This holds whatever the network does, because each node decides it by its own clock. Only a pause can delay it, or a
+ * disk that the node waits for.
  */
 import type { Micros, NodeId } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
@@ -17,7 +17,10 @@ export class StandsForElection implements Checker {
   readonly class = 'outcome';
   private readonly context: CheckContext;
   private readonly limitUs: Micros;
-  /** When each node last had a reason to restart its election timer. Undefined while it leads, and before its first start. */
+  /**
+   * When each node last had a reason to restart its election timer. Undefined while it leads, and before its first
+   * start.
+   */
   private readonly activeUs: (Micros | undefined)[] = [];
   /** By node: whether it asks for pre-votes. It repeats this until it gets an answer, and no other fact tells it. */
   private readonly isAsking: (boolean | undefined)[] = [];
@@ -111,7 +114,9 @@ export class StandsForElection implements Checker {
       checker: this,
       clause: 'nobody-stands',
       kinds: ['silence'],
-      message: `For more than ${this.limitUs / 1000} ms, a majority of the voters (${waiting.join(', ')}) has heard from no leader of its term. This is several election timeouts, but none of them has started an election.`,
+      message:
+        `For more than ${this.limitUs / 1000} ms, a majority of the voters (${waiting.join(', ')}) has heard from ` +
+        'no leader of its term. This is several election timeouts, but none of them has started an election.',
       source: 'Raft §5.2',
       awaitedSince: this.lastEvent,
     });

@@ -1,7 +1,7 @@
 /**
  * Checks that a node starts although a crash has damaged records that were not durable yet (Raft §2: nodes "may later
- * recover from state on stable storage"). It has promised nothing with these records, so it can ignore them. It may refuse
- * to start if a durable record is damaged too.
+ * recover from state on stable storage"). It has promised nothing with these records, so it can ignore them. It may
+ * refuse to start if a durable record is damaged too.
  */
 import type { NodeId } from '../../protocol.ts';
 import type { CheckContext, Checker } from '../checker.ts';
@@ -21,7 +21,9 @@ export class StartsAfterACrash implements Checker {
       checker: this,
       clause: 'refused-unsynced-damage',
       kinds: ['boot'],
-      message: `Node ${id} refused to start after a crash. But the crash had only damaged a record that was not durable yet, so the node could have ignored that record and all later ones.`,
+      message:
+        `Node ${id} refused to start after a crash. But the crash had only damaged a record ` +
+        'that was not durable yet, so the node could have ignored that record and all later ones.',
       source: 'Raft §2; Fig. 2, "Persistent state on all servers"',
       node: id,
     });

@@ -81,7 +81,8 @@ export class StateMachineSafety implements Checker {
         node,
         'snapshot-of-another-log',
         kind,
-        `${start()} whose last entry is of term ${term}, but the committed entry at that index is of term ${committed.term}.`,
+        `${start()} whose last entry is of term ${term}, ` +
+          `but the committed entry at that index is of term ${committed.term}.`,
         committed.event,
       );
     } else if (!isSamePlaced(snapshot.configuration, ghosts.configurationAt(index))) {

@@ -1,8 +1,8 @@
 /**
- * Checks that leadership transfers work (dissertation §3.10). After all faults have ended, a transfer to a running voter
- * that has the leader's whole log must succeed. The leader must neither refuse it nor have to give it up, and a majority
- * must vote for the target, unless another node disturbs its election. The votes can still arrive too late, because each
- * of them waits for a disk.
+ * Checks that leadership transfers work (dissertation §3.10). After all faults have ended, a transfer to a running
+ * voter that has the leader's whole log must succeed. The leader must neither refuse it nor have to give it up, and a
+ * majority must vote for the target, unless another node disturbs its election. The votes can still arrive too late,
+ * because each of them waits for a disk.
  */
 import type { Micros, NodeId } from '../../protocol.ts';
 import { type CheckContext, type Checker, known } from '../checker.ts';

@@ -1,5 +1,6 @@
 /**
- * Remembers what a leader knew about its followers, and when it last heard from each. Tells the progress of replication.
+ * Remembers what a leader knew about its followers, and when it last heard from each. Tells the progress of
+ * replication.
  */
 import { present } from '../../base/assert.ts';
 import type { Micros, NodeEvent, NodeId } from '../../protocol.ts';
@@ -60,8 +61,8 @@ export class FollowersMirror {
   }
 
   /**
-   * Follows a step of the leader. What it knows about a follower changes only when that follower answers: sending entries
-   * ahead merely raises `nextIndex`.
+   * Follows a step of the leader. What it knows about a follower changes only when that follower answers: sending
+   * entries ahead merely raises `nextIndex`.
    */
   follow(progress: readonly FollowerProgress[], event: NodeEvent, heard: Meaning | null): void {
     if (progress !== this.progress) {

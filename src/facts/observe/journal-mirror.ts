@@ -1,6 +1,7 @@
 /**
- * A node's journal as the world sees it. It is read by rules of its own, so that a node that writes wrong records is not judged
- * by its own way of reading them. Tells which entries and snapshots become durable, and which durable ones are removed.
+ * A node's journal as the world sees it. It is read by rules of its own, so that a node that writes wrong records is
+ * not judged by its own way of reading them. Tells which entries and snapshots become durable, and which durable ones
+ * are removed.
  *
  * Lengths count all records since the node started, including those that the disk has dropped after a checkpoint.
  */
@@ -43,14 +44,16 @@ export class JournalMirror implements JournalView {
   private positions: number[] = [0];
   /** All changes of term or vote, the oldest first. */
   private votes: Vote[] = [];
-  /** The two ends of a list of all changes that are not durable yet. It includes changes that later records have undone. */
+  /**
+   * The two ends of a list of all changes that are not durable yet. It includes changes that later records have undone.
+   */
   private firstPending: Written | null = null;
   private lastPending: Written | null = null;
   /** The records that are being read were durable before, so that they bring nothing new. */
   private isReadingBack = false;
   /**
-   * The checkpoints since the node started, from the last durable one on. A journal that is read back may begin with one of
-   * them.
+   * The checkpoints since the node started, from the last durable one on. A journal that is read back may begin with
+   * one of them.
    */
   private checkpoints: { readonly record: unknown; readonly position: number }[] = [];
   /** The durable index before the last snapshot that replaced the whole log. */
@@ -148,7 +151,10 @@ export class JournalMirror implements JournalView {
     this.pendingCut = Infinity;
   }
 
-  /** If records that had been written are missing after a restart, they may have been durable: the disk may have been lost. */
+  /**
+   * If records that had been written are missing after a restart, they may have been durable: the disk may have been
+   * lost.
+   */
   private tellShrunk(before: PrefixLog): void {
     const { log } = this;
     const common = Math.min(before.lastIndex, log.lastIndex);

@@ -1,6 +1,6 @@
 /**
- * Remembers the log that a node had in memory: its entries by reference, the hashes of its prefixes, and its configurations.
- * Tells what a step, a snapshot or a crash has changed.
+ * Remembers the log that a node had in memory: its entries by reference, the hashes of its prefixes, and its
+ * configurations. Tells what a step, a snapshot or a crash has changed.
  */
 import { assert, at } from '../../base/assert.ts';
 import { isPlain } from '../../base/equal.ts';
@@ -19,8 +19,8 @@ export class LogMirror {
   /** The entries of the node's log, from `log.firstIndex` on. */
   private entries: LogEntry[] = [];
   /**
-   * The entries before the last compaction, because a step can apply entries that it also compacts. `trimmedFrom` is the index
-   * of the first.
+   * The entries before the last compaction, because a step can apply entries that it also compacts. `trimmedFrom` is
+   * the index of the first.
    */
   private trimmed: readonly LogEntry[] = [];
   private trimmedFrom = 1;
@@ -95,7 +95,10 @@ export class LogMirror {
     this.takeNewest();
   }
 
-  /** The log in memory had been compacted further than the one on disk. The compacted entries are back; they were never lost. */
+  /**
+   * The log in memory had been compacted further than the one on disk. The compacted entries are back; they were never
+   * lost.
+   */
   private extendDown(recovered: NodeLog): void {
     const { log } = this;
     const { baseIndex, baseTerm, lastIndex } = recovered;
@@ -111,7 +114,10 @@ export class LogMirror {
     this.entries = entries;
   }
 
-  /** Finds the first entry at `from` or later that `log` no longer has, and removes it and all later ones. Returns whether it did. */
+  /**
+   * Finds the first entry at `from` or later that `log` no longer has, and removes it and all later ones. Returns
+   * whether it did.
+   */
   private truncate(log: NodeLog, from: number, dropped: Dropped): boolean {
     const { entries, facts, node } = this;
     const { firstIndex, lastIndex: previousLast } = this.log;

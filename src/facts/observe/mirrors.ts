@@ -44,7 +44,10 @@ export class Mirrors {
     node.boot(view);
   }
 
-  /** Checks that the view from the start of a node still shows its state. Called only after the first steps, because it is slow. */
+  /**
+   * Checks that the view from the start of a node still shows its state. Called only after the first steps, because it
+   * is slow.
+   */
   checkView(id: NodeId, state: unknown): void {
     const view = this.views[id];
     const fresh = this.contract.view(state);

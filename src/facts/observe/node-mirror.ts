@@ -1,6 +1,6 @@
 /**
- * Remembers one node as it was after its last step, compares it with what it is after the next one, and tells the differences
- * as facts. This is the only place that works out what a step has changed.
+ * Remembers one node as it was after its last step, compares it with what it is after the next one, and tells the
+ * differences as facts. This is the only place that works out what a step has changed.
  */
 import { assert, AssertionError, at } from '../../base/assert.ts';
 import type { Micros, NodeEvent, NodeId } from '../../protocol.ts';
@@ -169,8 +169,8 @@ export class NodeMirror implements NodeView {
   }
 
   /**
-   * Copies everything but the log from the node, and tells the facts that come before those of the log. Returns whether the
-   * term, vote, role, leader or snapshot has changed.
+   * Copies everything but the log from the node, and tells the facts that come before those of the log. Returns whether
+   * the term, vote, role, leader or snapshot has changed.
    */
   private followUnusual(state: NodeState, { nowUs }: NodeEvent, heard: Meaning | null): boolean {
     const { facts, currentTerm, votedFor, role, leader } = this;

@@ -14,7 +14,9 @@ export class EffectObserver {
   private readonly facts: Facts;
   private readonly mirrors: Mirrors;
   private readonly requests: Requests;
-  /** The last command that was applied at an index, and whether it took effect. Nodes agree, so most tell nothing new. */
+  /**
+   * The last command that was applied at an index, and whether it took effect. Nodes agree, so most tell nothing new.
+   */
   private readonly commands: unknown[] = [];
   private readonly effective: boolean[] = [];
 

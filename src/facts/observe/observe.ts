@@ -1,6 +1,6 @@
 /**
- * Turns everything that the world does with the nodes of a system into facts, given the system's description of its nodes. A step
- * that changed nothing costs a few comparisons.
+ * Turns everything that the world does with the nodes of a system into facts, given the system's description of its
+ * nodes. A step that changed nothing costs a few comparisons.
  */
 import type { Observer } from '../../kernel/observer.ts';
 import type { FaultAction } from '../../kernel/plan.ts';
@@ -28,8 +28,9 @@ export function observe(contract: NodeContract, { facts, prefixHashOf, ...answer
   const steps = new StepObserver(contract, facts, mirrors, requests);
   const effects = new EffectObserver(contract, facts, mirrors, requests);
   const { settled = yes, mayProbe = yes, members = () => mirrors.all().map(({ id }) => id) } = answers;
-  // The result is a plain object, because users may copy it. The frequent calls go on to classes, which V8 optimises better.
-  // If the parts were spread into the result, its layout in memory would be different in each run, and each call would take longer.
+  // The result is a plain object, because users may copy it. The frequent calls go on to classes, which V8 optimises
+  // better. If the parts were spread into the result, its layout in memory would be different in each run, and each
+  // call would take longer.
   return {
     phase,
     fault,

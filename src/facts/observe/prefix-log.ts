@@ -1,6 +1,6 @@
 /**
- * A log as checkers read it: the terms of its entries, and the chained hashes of its prefixes. The entries before `firstIndex`
- * have been compacted.
+ * A log as checkers read it: the terms of its entries, and the chained hashes of its prefixes. The entries before
+ * `firstIndex` have been compacted.
  */
 import { AssertionError } from '../../base/assert.ts';
 import { canonicalJson } from '../../base/canonical-json.ts';

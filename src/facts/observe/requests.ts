@@ -1,6 +1,6 @@
 /**
- * Remembers what clients and operators requested: who did, in which session, and how it is served. Finds the request that an
- * entry of the log contains.
+ * Remembers what clients and operators requested: who did, in which session, and how it is served. Finds the request
+ * that an entry of the log contains.
  */
 import { canonicalJson } from '../../base/canonical-json.ts';
 import type { RequestId } from '../../protocol.ts';
@@ -73,7 +73,9 @@ export class Requests {
     return this.attempts[request];
   }
 
-  /** The request that a log entry contains, or another one with the same place in its session; null if it is not known. */
+  /**
+   * The request that a log entry contains, or another one with the same place in its session; null if it is not known.
+   */
   inEntry(command: unknown): Asked | null {
     if (command === null) return null;
     const known = this.sent.byObject(command);

@@ -1,6 +1,6 @@
 /**
- * Finds the request that sent a command. Most systems put the command's object into their logs as it is, but some copy it.
- * A lookup returns null if an operator or a script has sent the command, or if several requests have.
+ * Finds the request that sent a command. Most systems put the command's object into their logs as it is, but some copy
+ * it. A lookup returns null if an operator or a script has sent the command, or if several requests have.
  */
 import { at } from '../../base/assert.ts';
 import { canonicalJson } from '../../base/canonical-json.ts';

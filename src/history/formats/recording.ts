@@ -50,7 +50,8 @@ export function recordingOf(entries: Iterable<Entry>): ParsedRecording {
 }
 
 const MIXED =
-  'some operations have a start and an end, and others a call and a result on separate lines; a file can have only one kind';
+  'some operations have a start and an end, and others a call and a result on separate lines; ' +
+  'a file can have only one kind';
 
 class Recorder {
   private readonly operations: RecordedOperation[] = [];
@@ -83,7 +84,8 @@ class Recorder {
         if (this.hasProcesses !== (entry.process !== null)) {
           return historyProblem(
             entry.line,
-            `an operation must ${this.hasProcesses ? 'have a process, as others of this history have' : 'not have a process, because others of this history have none'}`,
+            'an operation must ' +
+              `${this.hasProcesses ? 'have a process, as others of this history have' : 'not have a process, because others of this history have none'}`,
             entry.name,
           );
         }
@@ -118,7 +120,8 @@ class Recorder {
     if (open !== undefined) {
       return historyProblem(
         line,
-        `process ${process} starts an operation, but its operation of line ${at(this.operations, open).call.line} has no result yet (ok, fail or info); a process has one operation at a time`,
+        `process ${process} starts an operation, but its operation of line ${at(this.operations, open).call.line} ` +
+          'has no result yet (ok, fail or info); a process has one operation at a time',
       );
     }
     this.waiting.set(process, this.operations.length);
@@ -147,7 +150,8 @@ class Recorder {
     if (name !== operation.name) {
       return historyProblem(
         line,
-        `the result must belong to the ${operation.name} that process ${process} started on line ${operation.call.line}`,
+        `the result must belong to the ${operation.name} ` +
+          `that process ${process} started on line ${operation.call.line}`,
         name,
       );
     }
@@ -158,7 +162,9 @@ class Recorder {
     ) {
       return historyProblem(
         line,
-        `the result must belong to the ${operation.name} that process ${process} started on line ${operation.call.line}${operation.key === undefined ? ' without a key' : ` on key ${JSON.stringify(keyText(operation.key))}`}`,
+        `the result must belong to the ${operation.name} ` +
+          `that process ${process} started on line ` +
+          `${operation.call.line}${operation.key === undefined ? ' without a key' : ` on key ${JSON.stringify(keyText(operation.key))}`}`,
         `key ${JSON.stringify(keyText(event.key))}`,
       );
     }

@@ -173,7 +173,8 @@ class Reader {
     if (isRestated && !repeats(recorded.asked, told)) {
       this.refuse(
         line,
-        `the result must belong to the ${call.type} that process ${recorded.process} started on line ${recorded.call.line} with the value ${dataText(recorded.asked ?? null)}`,
+        `the result must belong to the ${call.type} that process ${recorded.process} started on line ` +
+          `${recorded.call.line} with the value ${dataText(recorded.asked ?? null)}`,
         dataText(told),
       );
       return undefined;

@@ -1,7 +1,7 @@
 /**
- * Checks whether the order in which a cluster executed the operations of its clients explains all their answers. If so, the
- * history is linearizable, and no search is needed. The order is only a hint: nothing depends on whether the cluster reported
- * it correctly.
+ * Checks whether the order in which a cluster executed the operations of its clients explains all their answers. If so,
+ * the history is linearizable, and no search is needed. The order is only a hint: nothing depends on whether the
+ * cluster reported it correctly.
  */
 import { at } from '../../base/assert.ts';
 import { IMPOSSIBLE } from './model.ts';
@@ -27,15 +27,18 @@ export interface Effect {
 }
 
 interface Step {
-  /** The sort key. An entry has twice its log position. A read that is not in the log has the odd number after that of its entry. */
+  /**
+   * The sort key. An entry has twice its log position. A read that is not in the log has the odd number after that of
+   * its entry.
+   */
   readonly rank: number;
   readonly operation: OrderedOperation;
   readonly isAnswered: boolean;
 }
 
 /**
- * Whether `effects` explain all answers. `moreEffects[i]` is how often `operations[i]` may take effect in addition to the effect
- * that was answered, or null if that operation has failed.
+ * Whether `effects` explain all answers. `moreEffects[i]` is how often `operations[i]` may take effect in addition to
+ * the effect that was answered, or null if that operation has failed.
  */
 export function isExplained(
   operations: readonly OrderedOperation[],

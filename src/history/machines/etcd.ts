@@ -91,7 +91,10 @@ export const etcd: Machine<Store> = {
     const pairs = [range, ...(txn?.Results ?? [])]
       .flatMap((each) => each?.KVs ?? [])
       .map(({ Key, Value }) => `${Key} = ${JSON.stringify(Value)}`);
-    return `${request} -> ${[...pairs, ...(txn?.Failure === true ? ['condition failed'] : []), `revision ${revision}`].join(', ')}`;
+    return (
+      `${request} -> ` +
+      `${[...pairs, ...(txn?.Failure === true ? ['condition failed'] : []), `revision ${revision}`].join(', ')}`
+    );
   },
 };
 

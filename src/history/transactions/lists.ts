@@ -74,7 +74,8 @@ class Observer {
             'internal',
             [reader],
             (name) =>
-              `${name(reader)} read ${listText(seen)} from ${tokenText(key)}, where its own steps had left ${known.isWhole ? '' : 'a list that ends with '}${listText(known.items)}`,
+              `${name(reader)} read ${listText(seen)} from ${tokenText(key)}, where its own steps had left ` +
+              `${known.isWhole ? '' : 'a list that ends with '}${listText(known.items)}`,
           );
         }
         this.checkFuture(accesses.slice(place + 1), key, seen, reader);
@@ -106,7 +107,8 @@ class Observer {
         'incompatible-order',
         [longestReader, reader],
         (name) =>
-          `${name(longestReader)} read ${listText(longest)} from ${tokenText(key)}, and ${name(reader)} read ${listText(seen)}; neither is the beginning of the other`,
+          `${name(longestReader)} read ${listText(longest)} from ${tokenText(key)}, ` +
+          `and ${name(reader)} read ${listText(seen)}; neither is the beginning of the other`,
       );
       this.checkElements(seen, key, list, reader);
     } else if (seen.length > longest.length) {
@@ -120,7 +122,8 @@ class Observer {
       'G1b',
       [append.transaction, reader],
       (name) =>
-        `${name(reader)} read ${listText(seen)} from ${tokenText(key)}; ${tokenText(last)} is not the last value that ${name(append.transaction)} appended`,
+        `${name(reader)} read ${listText(seen)} from ${tokenText(key)}; ` +
+        `${tokenText(last)} is not the last value that ${name(append.transaction)} appended`,
     );
   }
 
@@ -143,7 +146,8 @@ class Observer {
           'unwritten-value',
           [reader],
           (name) =>
-            `${name(reader)} read ${tokenText(value)} from ${tokenText(key)}, which nobody appended${lookalikeText(value, appends.keys())}`,
+            `${name(reader)} read ${tokenText(value)} from ${tokenText(key)}, ` +
+            `which nobody appended${lookalikeText(value, appends.keys())}`,
         );
         continue;
       }
@@ -155,7 +159,8 @@ class Observer {
           'G1a',
           [transaction, reader],
           (name) =>
-            `${name(reader)} read ${tokenText(value)} from ${tokenText(key)}, which ${name(transaction)} appended; but ${name(transaction)} failed`,
+            `${name(reader)} read ${tokenText(value)} from ${tokenText(key)}, ` +
+            `which ${name(transaction)} appended; but ${name(transaction)} failed`,
         );
         continue;
       }
@@ -166,7 +171,8 @@ class Observer {
         'dirty-update',
         [before.transaction, transaction],
         (name) =>
-          `${name(transaction)} appended ${tokenText(value)} to ${tokenText(key)} behind ${tokenText(before.value)} of ${name(before.transaction)}, which failed`,
+          `${name(transaction)} appended ${tokenText(value)} ` +
+          `to ${tokenText(key)} behind ${tokenText(before.value)} of ${name(before.transaction)}, which failed`,
       );
     }
   }

@@ -34,7 +34,8 @@ export function observeRegisters(history: TransactionHistory): Observed {
         'unwritten-value',
         [reader],
         (name) =>
-          `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, which nobody wrote${lookalikeText(seen, writes.keys())}`,
+          `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, ` +
+          `which nobody wrote${lookalikeText(seen, writes.keys())}`,
       );
       return;
     }
@@ -44,7 +45,8 @@ export function observeRegisters(history: TransactionHistory): Observed {
         'G1a',
         [transaction, reader],
         (name) =>
-          `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, which ${name(transaction)} wrote; but ${name(transaction)} failed`,
+          `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, which ${name(transaction)} wrote; ` +
+          `but ${name(transaction)} failed`,
       );
       return;
     }
@@ -54,7 +56,8 @@ export function observeRegisters(history: TransactionHistory): Observed {
       'G1b',
       [transaction, reader],
       (name) =>
-        `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, which is not the last value that ${name(transaction)} wrote`,
+        `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, ` +
+        `which is not the last value that ${name(transaction)} wrote`,
     );
   };
   for (const [reader, { accesses, outcome }] of transactions.entries()) {
@@ -73,7 +76,8 @@ export function observeRegisters(history: TransactionHistory): Observed {
           'internal',
           [reader],
           (name) =>
-            `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, where it had read or written ${tokenText(known)}`,
+            `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, ` +
+            `where it had read or written ${tokenText(known)}`,
         );
       }
       expected.set(key, seen);

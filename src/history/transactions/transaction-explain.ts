@@ -84,7 +84,10 @@ function reasonOf(
   const valueOf = (version: number): string => tokenText(at(values, version));
   const isList = history.type === 'lists';
   if (witness !== -1)
-    return `${naming(witness)} had seen that ${one} wrote ${valueOf(before)} to ${name}, and read ${valueOf(after)} of ${other}`;
+    return (
+      `${naming(witness)} had seen that ${one} wrote ${valueOf(before)} to ${name}, ` +
+      `and read ${valueOf(after)} of ${other}`
+    );
   switch (type) {
     case 'wr':
       return `${other} read ${valueOf(before)} from ${name}, which ${one} ${isList ? 'appended' : 'wrote'}`;
@@ -94,7 +97,10 @@ function reasonOf(
         : `${other} wrote ${valueOf(after)} to ${name} over ${valueOf(before)} of ${one}`;
     case 'rw': {
       if (isList)
-        return `${one} read ${listText(values.slice(0, before + 1))} from ${name}, without ${valueOf(after)}, which ${other} appended`;
+        return (
+          `${one} read ${listText(values.slice(0, before + 1))} from ${name}, ` +
+          `without ${valueOf(after)}, which ${other} appended`
+        );
       const seen = before === INITIAL ? tokenText(history.initialOf(token)) : valueOf(before);
       return `${one} read ${seen} from ${name}, which ${other} overwrote with ${valueOf(after)}`;
     }

@@ -155,7 +155,8 @@ function lostUpdates({ keys, history: { transactions } }: Facts): readonly Anoma
           'lost-update',
           [other, reader],
           (name) =>
-            `${name(other)} and ${name(reader)} read ${seen} of ${tokenText(key)}, and both wrote it, so one of them overwrote what it had not seen`,
+            `${name(other)} and ${name(reader)} read ${seen} of ${tokenText(key)}, and both wrote it, ` +
+            'so one of them overwrote what it had not seen',
         );
       }
     }

@@ -27,7 +27,8 @@ export function judgeCausalValues(history: History<Call, Answer>, model: ValueMo
   if (verdictOf(history, model, 'sequential', bounds).verdict === 'ok') return okVerdict(count);
   return unknownVerdict(
     count,
-    'The level causal needs to know who wrote what was read. This history writes some values more than once, appends, or has a failed compare-and-set.',
+    'The level causal needs to know who wrote what was read. ' +
+      'This history writes some values more than once, appends, or has a failed compare-and-set.',
   );
 }
 

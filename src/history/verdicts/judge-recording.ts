@@ -73,7 +73,8 @@ function howKeyed(recording: Recording, keying: Keying, { name }: HistoryModel):
     keys.add(typeof key === 'number' ? key : keyText(key));
   }
   return [
-    `The values have the form [key value], so ${keys.size === 1 ? 'there is 1 key' : `each of the ${keys.size} keys is judged by itself`}.`,
+    'The values have the form [key value], ' +
+      `so ${keys.size === 1 ? 'there is 1 key' : `each of the ${keys.size} keys is judged by itself`}.`,
   ];
 }
 
@@ -81,7 +82,8 @@ function howTimed({ jumpsBackAt }: Recording): readonly string[] {
   return jumpsBackAt === null
     ? []
     : [
-        `The times begin anew on line ${jumpsBackAt}. If files were joined, sort their lines by time: the order of the lines says what happened first.`,
+        `The times begin anew on line ${jumpsBackAt}. If files were joined, sort their lines by time: ` +
+          'the order of the lines says what happened first.',
       ];
 }
 

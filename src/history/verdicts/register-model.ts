@@ -64,7 +64,8 @@ function withNilReads(judged: Judged, count: number): Judged {
     ? judged
     : withNote(
         judged,
-        `${count === 1 ? '1 read that returned nil is' : `${count} reads that returned nil are`} ignored, as in Jepsen's own checkers. With --format edn-lines, nil is a value.`,
+        `${count === 1 ? '1 read that returned nil is' : `${count} reads that returned nil are`} ignored, ` +
+          `as in Jepsen's own checkers. With --format edn-lines, nil is a value.`,
       );
 }
 
@@ -127,7 +128,8 @@ function causesOf(
     .slice(0, MOST_NAMED)
     .map(
       ({ key, value, operation }) =>
-        `${JSON.stringify(value)}${key === '' ? '' : ` to key ${JSON.stringify(key)}`} (read on line ${operation.answer?.line ?? operation.call.line})`,
+        `${JSON.stringify(value)}${key === '' ? '' : ` to key ${JSON.stringify(key)}`} (read ` +
+        `on line ${operation.answer?.line ?? operation.call.line})`,
     );
   const more =
     unwritten.length > MOST_NAMED ? `, nor ${unwritten.length - MOST_NAMED} more of the values that were read` : '';
@@ -136,7 +138,9 @@ function causesOf(
   const input = mixed?.lookalike?.input;
   if (mixed !== undefined && (input?.type === 'write' || input?.type === 'cas')) {
     notes.push(
-      `The ${typeName(input.value)} ${JSON.stringify(input.value)} was written (line ${mixed.lookalike?.call.line ?? 0}), but the ${typeName(mixed.value)} ${JSON.stringify(mixed.value)} was read: the recording mixes types.`,
+      `The ${typeName(input.value)} ${JSON.stringify(input.value)} was written (line ` +
+        `${mixed.lookalike?.call.line ?? 0}), ` +
+        `but the ${typeName(mixed.value)} ${JSON.stringify(mixed.value)} was read: the recording mixes types.`,
     );
   } else if (fitsAnyStart?.() === true) {
     notes.push(NOT_EMPTY);

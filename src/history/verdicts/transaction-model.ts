@@ -93,8 +93,10 @@ function judgeRepeated(
   const lines = repeated.transactions.map((number) => at(history.transactions, number).call.line);
   const where =
     lines.length === 1
-      ? `${tokenText(repeated.key)} starts with the value ${tokenText(repeated.value)}, which line ${lines.join()} writes again`
-      : `${tokenText(repeated.value)} is written to ${tokenText(repeated.key)} more than once (lines ${lines.join(' and ')})`;
+      ? `${tokenText(repeated.key)} starts with the value ${tokenText(repeated.value)}, ` +
+        `which line ${lines.join()} writes again`
+      : `${tokenText(repeated.value)} is written ` +
+        `to ${tokenText(repeated.key)} more than once (lines ${lines.join(' and ')})`;
   const note = `Values repeat: ${where}. So an order was searched, instead of following dependencies.`;
   const count = history.transactions.filter(({ outcome }) => outcome !== 'fail').length;
   const stronger =

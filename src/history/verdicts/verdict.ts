@@ -120,7 +120,8 @@ export function unknownVerdict(judged: number, reason: string, notes: readonly s
 
 /** A suggestion for the case that reads returned values which no operation wrote. */
 export const NOT_EMPTY =
-  'Perhaps the store was not empty at the start: the history is consistent with --initial any, which accepts any first value.';
+  'Perhaps the store was not empty at the start: ' +
+  'the history is consistent with --initial any, which accepts any first value.';
 
 export function withNote(judged: Judged, note: string): Judged {
   return judged.ok ? { ...judged, verdict: { ...judged.verdict, notes: [...judged.verdict.notes, note] } } : judged;

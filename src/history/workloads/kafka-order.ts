@@ -1,6 +1,6 @@
 /**
- * Checks the order in which each client of a log sends and polls messages. Offsets must increase, and no known message may be
- * missing between two that a client polls in succession.
+ * Checks the order in which each client of a log sends and polls messages. Offsets must increase, and no known message
+ * may be missing between two that a client polls in succession.
  */
 import { at, present } from '../../base/assert.ts';
 import { getOrAdd } from '../../base/maps.ts';

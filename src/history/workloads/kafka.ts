@@ -1,7 +1,8 @@
 /**
- * Judges append-only logs in the style of Kafka, as Maelstrom's workload of this name does. Clients send messages to the log of a
- * key, which assigns an offset to each. They poll messages with their offsets, and continue where their last poll ended. An offset
- * may have no message, and a message may be polled late. It may never be polled, if no later message of its log is either.
+ * Judges append-only logs in the style of Kafka, as Maelstrom's workload of this name does. Clients send messages to
+ * the log of a key, which assigns an offset to each. They poll messages with their offsets, and continue where their
+ * last poll ended. An offset may have no message, and a message may be polled late. It may never be polled, if no later
+ * message of its log is either.
  */
 import { getOrAdd } from '../../base/maps.ts';
 import type { RecordedOperation, Recording } from '../formats/recording.ts';
@@ -86,7 +87,9 @@ function duplicatesIn({ key, attempts, sent, polled }: Log): readonly Finding[] 
     .map(([value, offsets]) => ({
       name: 'duplicate',
       operations: [...offsets.values()],
-      text: `the value ${value} of key ${key} is at ${enumerated([...offsets.keys()].map(String), 'offset', 'offsets')}`,
+      text:
+        `the value ${value} ` +
+        `of key ${key} is at ${enumerated([...offsets.keys()].map(String), 'offset', 'offsets')}`,
     }));
 }
 
@@ -112,7 +115,9 @@ function lostIn({ key, sent, polled }: Log): readonly Finding[] {
     {
       name: 'lost write',
       operations: [...lost.slice(0, 5).map(({ number }) => number), last.number],
-      text: `nobody polled ${enumerated(lost.map(messageText), 'the acknowledged value', 'acknowledged values')} of key ${key}, but offset ${last.offset} was polled`,
+      text:
+        `nobody polled ${enumerated(lost.map(messageText), 'the acknowledged value', 'acknowledged values')} ` +
+        `of key ${key}, but offset ${last.offset} was polled`,
     },
   ];
 }

@@ -113,5 +113,8 @@ function delay(what: What): NamedValue {
 }
 
 function of(what: What, { client }: NameParts): string {
-  return `${what === 'answer' && client !== '0' ? 'to' : 'of'} ${client === '0' ? 'the probe' : `client ${client ?? ''}`}`;
+  return (
+    `${what === 'answer' && client !== '0' ? 'to' : 'of'} ` +
+    `${client === '0' ? 'the probe' : `client ${client ?? ''}`}`
+  );
 }

@@ -26,5 +26,6 @@ export const missingRecord: Decision<Gap, number> = {
   describe: (value, parts) =>
     value === 0
       ? `the ${parts.nth} crash of node ${parts.node} leaves no gap in its journal`
-      : `the ${parts.nth} crash of node ${parts.node} loses the ${nth(Number(value))} unsynced record, but keeps the next one`,
+      : `the ${parts.nth} crash of node ${parts.node} loses the ${nth(Number(value))} unsynced record, ` +
+        'but keeps the next one',
 };

@@ -11,5 +11,6 @@ export const survivingRecords: Decision<number, number> = {
   name: (n) => `crash/${n}/survivors`,
   range: wholeNumber,
   describe: (value, { nth, node }) =>
-    `the ${nth} crash of node ${node} keeps ${value === 0 ? 'no' : Number(value)} unsynced record${value === 0 || value === 1 ? '' : 's'}`,
+    `the ${nth} crash of node ${node} keeps ${value === 0 ? 'no' : Number(value)} ` +
+    `unsynced record${value === 0 || value === 1 ? '' : 's'}`,
 };

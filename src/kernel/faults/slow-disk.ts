@@ -23,7 +23,8 @@ export const slowDisk: FaultType<typeof fields, 'slow-disk'> = {
   describe: ({ node, extraUs, forUs }, words) =>
     `slow down the disk of ${words.node(node)}${lasting(forUs)} (each sync takes ${duration(extraUs)} longer)`,
   sentence: ({ node, extraUs, forUs }, words) =>
-    `each disk sync of ${words.node(node)} takes ${duration(extraUs)} longer${forUs === NEVER_US ? '' : lasting(forUs)}`,
+    'each disk sync ' +
+    `of ${words.node(node)} takes ${duration(extraUs)} longer${forUs === NEVER_US ? '' : lasting(forUs)}`,
   script: ({ node, extraUs, forUs }) => [
     'slowDisk',
     node,

@@ -13,7 +13,10 @@ export function comparedWith(view: RunView, parent: RunView, event: number): str
   const last = `event ${event}`;
   if (before !== null && before.event <= event) {
     const when = before.event === event ? `at ${last}` : `before ${last}`;
-    return `The violation of ${before.checker} had already happened ${when}.${found === null ? '' : ` After it, ${found.checker} reports a violation too.`}`;
+    return (
+      `The violation of ${before.checker} had already happened ` +
+      `${when}.${found === null ? '' : ` After it, ${found.checker} reports a violation too.`}`
+    );
   }
   if (found === null && view.outcome.verdict === 'unknown')
     return `This run has no verdict: ${view.outcome.unknown ?? ''}.`;

@@ -28,7 +28,8 @@ export async function loadOwnSystem(
 ): Promise<OwnSystem> {
   if (code.type === 'none')
     return recorded(
-      `This page contains a recording, but not the code of ${name}${code.reason === undefined ? '' : `, ${code.reason}`}.`,
+      'This page contains a recording, ' +
+        `but not the code of ${name}${code.reason === undefined ? '' : `, ${code.reason}`}.`,
     );
   try {
     const system =

@@ -130,7 +130,8 @@ function sameCounts(one: LeftOut, other: LeftOut): boolean {
 function descriptionOf({ view, geometry: { nodes, window } }: Scene): string {
   const ms = (us: number): string => (Math.max(0, us) / 1000).toFixed(1);
   return (
-    `Space-time diagram of ${nodes.length} nodes, from ${ms(window.fromUs)} to ${ms(Math.min(view.endUs, window.toUs))} milliseconds. ` +
+    `Space-time diagram of ${nodes.length} nodes, ` +
+    `from ${ms(window.fromUs)} to ${ms(Math.min(view.endUs, window.toUs))} milliseconds. ` +
     'The current event is described in words after it.'
   );
 }

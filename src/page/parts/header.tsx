@@ -70,7 +70,8 @@ function Digest() {
         : recorded !== undefined && recorded !== digest
           ? [
               '≠',
-              `The case was recorded with the digest ${recorded} by version ${view.testCase.programVersion}; this page has version ${programVersion}`,
+              `The case was recorded with the digest ${recorded} by version ${view.testCase.programVersion}; ` +
+                `this page has version ${programVersion}`,
             ]
           : ['=', 'The same digest as on the command line, so this is exactly the same run'];
   return (

@@ -8,7 +8,9 @@ import { counted, grouped } from '../terminal/table.ts';
 export function bisectSvg(result: BisectResult): string {
   const { points, jump, violation, system, mutant, runs } = result;
   const sentences = verdictSentences(result).join(' ');
-  const subject = `${system}${mutant === null ? '' : `, broken by ${mutant}`}; ${counted(runs, 'run')} for each point, with 95 % intervals`;
+  const subject =
+    `${system}${mutant === null ? '' : `, broken by ${mutant}`}; ` +
+    `${counted(runs, 'run')} for each point, with 95 % intervals`;
   const endMs = (violation?.timeUs ?? 0) / 1000;
   return lineChart({
     title: `When ${violation?.checker ?? 'the violation'} became inevitable`,
@@ -40,5 +42,8 @@ export function bisectSvg(result: BisectResult): string {
 }
 
 function wordsOf({ event, virtualMs, probability, low, high, text }: BisectPoint): string {
-  return `event ${grouped(event)}, ${virtualMs.toFixed(1)} ms: ${percent(probability)} (${percentRange(low, high)}). ${text}`;
+  return (
+    `event ${grouped(event)}, ${virtualMs.toFixed(1)} ms: ` +
+    `${percent(probability)} (${percentRange(low, high)}). ${text}`
+  );
 }

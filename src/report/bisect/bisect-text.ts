@@ -44,7 +44,9 @@ export function bisectText(result: BisectResult, options: BisectTextOptions, pai
     '',
   ];
   if (points.length === 0) return [...head, 'Interrupted before the first result.'].join('\n');
-  const how = `For each row, the run was repeated ${runs === 1 ? 'once' : `${grouped(runs)} times`}: unchanged up to that event, and with new random decisions after it.`;
+  const how =
+    `For each row, the run was repeated ${runs === 1 ? 'once' : `${grouped(runs)} times`}: ` +
+    'unchanged up to that event, and with new random decisions after it.';
   return [
     ...head,
     ...verdictSentences(result)
@@ -73,7 +75,9 @@ export function verdictSentences({
   if (first === undefined) return [];
   if (jump === null && first.event === 0 && inevitableFrom?.event === 0) {
     return [
-      `The violation was inevitable from the start: with new random decisions from the first event on, it still occurs in ${grouped(first.shown)} of ${counted(first.runs, 'run')}. The faults of the plan are enough to cause it.`,
+      'The violation was inevitable from the start: ' +
+        `with new random decisions from the first event on, it still occurs in ${grouped(first.shown)} ` +
+        `of ${counted(first.runs, 'run')}. The faults of the plan are enough to cause it.`,
     ];
   }
   const sentences = [
@@ -97,9 +101,14 @@ function jumpSentence(jump: BisectJump, points: readonly BisectPoint[], inevitab
   const became = event === inevitable ? 'inevitable' : howLikely(from, to);
   const change = `from ${percent(from)} to ${percent(to)}`;
   if (event === afterEvent + 1)
-    return `The violation became ${became} (${change}) at event ${grouped(event)}, ${milliseconds(virtualMs)}: ${text}.`;
+    return (
+      `The violation became ${became} (${change}) at event ${grouped(event)}, ` + `${milliseconds(virtualMs)}: ${text}.`
+    );
   const sinceMs = points.find((point) => point.event === afterEvent)?.virtualMs ?? 0;
-  return `The violation became ${became} (${change}) between events ${grouped(afterEvent)} and ${grouped(event)}, ${milliseconds(sinceMs)} to ${milliseconds(virtualMs)}. In between: ${text}.`;
+  return (
+    `The violation became ${became} (${change}) between events ${grouped(afterEvent)} and ${grouped(event)}, ` +
+    `${milliseconds(sinceMs)} to ${milliseconds(virtualMs)}. In between: ${text}.`
+  );
 }
 
 function howLikely(from: number, to: number): string {

@@ -40,7 +40,8 @@ export function headLines(summary: CampaignSummary, width: number, paint: Paint)
   return [
     `${paint.bold(paint[tone](word))}  ${what}${summary.interrupted ? paint.doubtful('  (interrupted)') : ''}`,
     `${range}: ${grouped(summary.passed)} passed, ${failedWords(summary)}, ${grouped(summary.unknown)} unknown`,
-    `${counted(summary.events, 'event')} in ${grouped(summary.virtualSeconds)} virtual seconds; took ${wallSeconds.toFixed(1)} s: ` +
+    `${counted(summary.events, 'event')} in ${grouped(summary.virtualSeconds)} virtual seconds; ` +
+      `took ${wallSeconds.toFixed(1)} s: ` +
       `${perSecond} ${noun}s/s, ${grouped(summary.eventsPerSecond)} events/s`,
     ...(set.length === 0 ? [] : wrap(`settings: ${set.map(printable).join(', ')}`, width)),
     ...guidanceLines(summary),
@@ -72,7 +73,8 @@ export function placeRemarks({
     ...(unreachable === null ? [] : [`${mutant ?? ''} is unreachable here: ${unreachable}`]),
     ...(beyondModel
       ? [
-          `The profile ${profile} includes faults that ${system} does not promise to tolerate, so violations here are not bugs`,
+          `The profile ${profile} includes faults that ${system} does not promise to tolerate, ` +
+            'so violations here are not bugs',
         ]
       : []),
   ];
@@ -81,7 +83,8 @@ export function placeRemarks({
 function guidanceLines({ guided, generations = 0, corpusSize = 0 }: CampaignSummary): readonly string[] {
   if (!guided) return [];
   return [
-    `guided: ${counted(generations, 'generation')}, ${counted(corpusSize, 'plan')} kept for mutation; runs are numbered, and their numbers are not seeds`,
+    `guided: ${counted(generations, 'generation')}, ${counted(corpusSize, 'plan')} kept for mutation; ` +
+      'runs are numbered, and their numbers are not seeds',
   ];
 }
 
@@ -137,7 +140,8 @@ function violationText(
 ): readonly string[] {
   return [
     '',
-    `${paint.bad(printable(violation.checker))} (${violation.class}) in ${nounOf(summary)} ${violation.seed} at event ${grouped(violation.event)}`,
+    `${paint.bad(printable(violation.checker))} (${violation.class}) ` +
+      `in ${nounOf(summary)} ${violation.seed} at event ${grouped(violation.event)}`,
     ...indented(printable(violation.message), width),
     ...violation.evidence.map((line) => `    ${printable(line)}`),
     `  ${paint.dim(`see ${printable(violation.source)}`)}`,
@@ -159,7 +163,8 @@ function shrunkLines(summary: CampaignSummary, signature: string): readonly stri
     : ', other decisions as its seed draws them,';
   const left = `${counted(faults, 'fault')}${rest}`;
   return [
-    `  shrunk from ${nounOf(summary)} ${group.firstSeed}: ${left} on ${counted(nodes, 'node')}, ${counted(events, 'event')}${complete ? '' : '; shrinking did not finish'}`,
+    `  shrunk from ${nounOf(summary)} ${group.firstSeed}: ${left} on ${counted(nodes, 'node')}, ` +
+      `${counted(events, 'event')}${complete ? '' : '; shrinking did not finish'}`,
     `    ${printable(file)}`,
   ];
 }
@@ -270,7 +275,10 @@ export function outlook({ coverage, guided }: CampaignSummary): string {
   const estimate = coverage?.estimate ?? null;
   if (estimate === null) return 'there are too many to estimate how many remain';
   const { chanceOfNew, unseenAtLeast } = estimate;
-  return `the next seed finds a new one with a probability of about ${percent(chanceOfNew)}, and at least ${grouped(unseenAtLeast)} have not been seen (Chao2 estimate)`;
+  return (
+    `the next seed finds a new one with a probability of about ${percent(chanceOfNew)}, ` +
+    `and at least ${grouped(unseenAtLeast)} have not been seen (Chao2 estimate)`
+  );
 }
 
 function percent(part: number): string {

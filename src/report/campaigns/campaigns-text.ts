@@ -139,7 +139,8 @@ export function comparisonText(
   const { differentSettings, new: fresh, gone, rarer, moreFrequent, same, goalsLost, goalsGained } = comparison;
   const verdict = fresh.length > 0 ? paint.bad(`${fresh.length} NEW`) : paint.good('NOTHING NEW');
   const tell = ({ name, campaign }: NamedCampaign): string =>
-    `${name}: ${counted(campaign.seeds, campaign.guided ? 'run' : 'seed')} of ${subjectText(campaign)}, version ${campaign.programVersion}`;
+    `${name}: ${counted(campaign.seeds, campaign.guided ? 'run' : 'seed')} of ${subjectText(campaign)}, ` +
+    `version ${campaign.programVersion}`;
   const list = (title: string, signatures: readonly ComparedSignature[], isDoubtful: boolean): readonly string[] =>
     signatures.length === 0 ? [] : ['', paint.bold(title), ...signatureTable(signatures, isDoubtful)];
   return [

@@ -50,7 +50,8 @@ function method({ stopAt, mutants, nodes }: MutantsResult): readonly string[] {
     '',
     '- A **rule** checker tests the broken rule itself, so its report proves little.',
     '- An **outcome** checker detects the damage in the cluster.',
-    '- A **client** checker detects damage that clients can see. Its violations also count as violations of class `outcome`.',
+    '- A **client** checker detects damage that clients can see. ' +
+      'Its violations also count as violations of class `outcome`.',
     '',
     `Each trial runs its own seeds one after the other, with the profile in the table${
       nodes === null ? '' : ` and ${nodes} nodes`
@@ -60,7 +61,8 @@ function method({ stopAt, mutants, nodes }: MutantsResult): readonly string[] {
       spreads,
     )}). *max* is the highest number of seeds that a trial needed, *events* the median number of events in all these seeds, and *time* the median time that a trial took on one thread.`,
     '',
-    'A dash means that no trial had such a violation before it ended. A question mark means that too few trials had one to give this number.',
+    'A dash means that no trial had such a violation before it ended. ' +
+      'A question mark means that too few trials had one to give this number.',
     '',
   ];
 }
@@ -83,7 +85,8 @@ function figureCells(mutant: MutantResult): readonly string[] {
   const { median: events } = outcome.eventsToKill;
   const found = killed
     ? cellOf(outcome)
-    : `${cellOf(outcome)}, **in ${kills} of ${trials} trials**${missedText(mutant) === null ? '' : ` (${missedText(mutant)})`}`;
+    : `${cellOf(outcome)}, ` +
+      `**in ${kills} of ${trials} trials**${missedText(mutant) === null ? '' : ` (${missedText(mutant)})`}`;
   return [
     cellOf(rule),
     found,
@@ -107,7 +110,8 @@ function controlLines(controls: readonly ControlResult[]): readonly string[] {
   return [
     '## Controls',
     '',
-    'Controls test the checkers themselves. Behaviour that looks wrong but is allowed must not be reported (*silent*). Faults that are worse than the protocol promises to tolerate must be reported (*caught*).',
+    'Controls test the checkers themselves. Behaviour that looks wrong but is allowed must not be reported ' +
+      '(*silent*). Faults that are worse than the protocol promises to tolerate must be reported (*caught*).',
     '',
     ...markdownTable(['control', 'profile', 'expected', 'as expected', 'result'], rows),
     '',

@@ -54,7 +54,8 @@ function mutantLines(
       width,
     ),
     ...wrap(
-      `Each trial ends at the first violation of class "${stopAt}" or a more severe one. Later violations are not counted.`,
+      `Each trial ends at the first violation of class "${stopAt}" or a more severe one. ` +
+        'Later violations are not counted.',
       width,
     ),
     ...wrap(clientsText(result), width),

@@ -60,7 +60,8 @@ const FIGURES = ['p50', 'p90', 'p99', 'max', 'mean'] as const;
 function comparison(rows: readonly ElectionTimeoutsRow[]): PresentedTable {
   return {
     caption:
-      'Milliseconds without a leader, with the figure of the paper in brackets. A ! marks a difference that is too large for chance: two samples of the same distribution differ so much in 1 of 100 cases.',
+      'Milliseconds without a leader, with the figure of the paper in brackets. A ! marks a difference ' +
+      'that is too large for chance: two samples of the same distribution differ so much in 1 of 100 cases.',
     columns: [...textColumns('timeouts', 'result'), ...numberColumns('trials', ...FIGURES)],
     rows: rows.map((row) => [
       row.name,
@@ -80,7 +81,9 @@ function wordsOf(rows: readonly ElectionTimeoutsRow[]): readonly string[] {
   const all = rows.flatMap(({ name, compared }) => compared.map((one) => ({ ...one, name })));
   const apart = all.filter(({ within }) => !within);
   const expected = (all.length / 100).toFixed(1);
-  const summary = `${all.length - apart.length} of ${all.length} figures match the paper within the sampling error (99 % confidence). Even with two samples of the same distribution, about ${expected} would not.`;
+  const summary =
+    `${all.length - apart.length} of ${all.length} figures match the paper within the sampling error (99 % ` +
+    `confidence). Even with two samples of the same distribution, about ${expected} would not.`;
   const outside = apart.map(
     ({ name, figure, ms, paperMs, lowMs, highMs }) =>
       `${name}, ${figure}: ${msText(ms)} ms here. The paper has ${grouped(paperMs)} ms; a match would be ${
@@ -105,8 +108,11 @@ function whatItSays(rows: readonly ElectionTimeoutsRow[]): readonly string[] {
   )
     return [];
   return [
-    `A little randomness is enough: the median falls from ${msText(locked / 1000)} s with equal timeouts to ${msText(little)} ms with timeouts that differ by up to 5 ms. If they differ by up to 50 ms, the longest time is ${msText(more)} ms.`,
-    `Short timeouts give short gaps: with 12 to 24 ms the mean time without a leader is ${msText(short)} ms, and the longest ${msText(shortMost)} ms.`,
+    'A little randomness is enough: ' +
+      `the median falls from ${msText(locked / 1000)} s with equal timeouts to ${msText(little)} ms with timeouts ` +
+      `that differ by up to 5 ms. If they differ by up to 50 ms, the longest time is ${msText(more)} ms.`,
+    `Short timeouts give short gaps: with 12 to 24 ms the mean time without a leader is ${msText(short)} ms, ` +
+      `and the longest ${msText(shortMost)} ms.`,
   ];
 }
 

@@ -33,15 +33,22 @@ function conditionsOf({ world, rows }: ReadsResult): readonly string[] {
   const { nodes, oneWay, sync } = world;
   const [first] = rows;
   return [
-    `Costs: ${nodes} nodes without faults, with ${msText((2 * oneWay.medianUs) / 1000)} ms for a round trip and ${msText(sync.medianUs / 1000)} ms for a disk sync. One client reads; another reads and writes through the log. The messages and syncs of a read are those that it caused, or that its answer waited for. Heartbeats belong to no read.`,
-    `Stale data: ${grouped(first?.runs ?? 0)} runs of the profile reads for each way, with the same seeds. Leaders are partitioned, paused and replaced, and clocks drift. A read is stale if a client had already seen a later state before the read was requested.`,
+    `Costs: ${nodes} nodes without faults, ` +
+      `with ${msText((2 * oneWay.medianUs) / 1000)} ms for a round trip and ${msText(sync.medianUs / 1000)} ms ` +
+      'for a disk sync. One client reads; another reads and writes through the log. The messages and syncs ' +
+      'of a read are those that it caused, or that its answer waited for. Heartbeats belong to no read.',
+    `Stale data: ${grouped(first?.runs ?? 0)} runs of the profile reads for each way, with the same seeds. ` +
+      'Leaders are partitioned, paused and replaced, and clocks drift. ' +
+      'A read is stale if a client had already seen a later state before the read was requested.',
   ];
 }
 
 function costs(rows: readonly ReadsRow[]): PresentedTable {
   return {
     caption:
-      'Without faults. Round trips and syncs: what most reads waited for, with the theory in brackets. Messages and all syncs: the average for one read in the whole cluster. p50 and p99: milliseconds at the node that was asked.',
+      'Without faults. Round trips and syncs: what most reads waited for, with the theory in brackets. ' +
+      'Messages and all syncs: the average for one read in the whole cluster. ' +
+      'p50 and p99: milliseconds at the node that was asked.',
     columns: [...textColumns('way'), ...numberColumns('round trips', 'syncs', 'messages', 'all syncs', 'p50', 'p99')],
     rows: rows.map((row) => [
       row.title,
@@ -66,7 +73,8 @@ function tripsText({
 function freshness(rows: readonly ReadsRow[]): PresentedTable {
   return {
     caption:
-      "With faults. Share: the share of stale reads, with 95 % confidence if reads are independent. Not linearizable: runs whose history can't be explained if every read returns the latest value.",
+      'With faults. Share: the share of stale reads, with 95 % confidence if reads are independent. ' +
+      "Not linearizable: runs whose history can't be explained if every read returns the latest value.",
     columns: [
       ...textColumns('way'),
       ...numberColumns('reads', 'stale', 'share', 'runs', 'not linearizable'),
@@ -95,10 +103,12 @@ function wordsOf(rows: readonly ReadsRow[]): readonly string[] {
   const stale = fresh.reduce((sum, row) => sum + row.stale, 0);
   const notFresh = rows.filter(({ promised }) => !promised.isFresh);
   return [
-    `Of ${grouped(reads)} reads in the ${fresh.length} ways that guarantee the latest state, ${stale === 0 ? 'none was' : `${grouped(stale)} were`} stale.`,
+    `Of ${grouped(reads)} reads in the ${fresh.length} ways that guarantee the latest state, ` +
+      `${stale === 0 ? 'none was' : `${grouped(stale)} were`} stale.`,
     ...notFresh.map(
       (row) =>
-        `Of ${grouped(row.chaosReads)} ${row.plural}, ${grouped(row.stale)} were stale. This shows that the same runs reveal stale reads.`,
+        `Of ${grouped(row.chaosReads)} ${row.plural}, ${grouped(row.stale)} were stale. ` +
+        'This shows that the same runs reveal stale reads.',
     ),
     ...rows
       .filter(({ violations }) => violations.length > 0)
@@ -112,7 +122,8 @@ function followWords(row: ReadsRow): readonly string[] {
   const { way, plural, roundTripsMean, roundTrips, syncsMean, syncs } = row;
   if (way === 'follower') {
     return [
-      `Most ${plural} took ${roundTrips} round trips (${roundTripsMean.toFixed(2)} on average): one to ask the leader, and one in which the leader confirms that it still leads.`,
+      `Most ${plural} took ${roundTrips} round trips (${roundTripsMean.toFixed(2)} on average): ` +
+        'one to ask the leader, and one in which the leader confirms that it still leads.',
     ];
   }
   return syncsMean === syncs
@@ -123,7 +134,8 @@ function followWords(row: ReadsRow): readonly string[] {
 function latencies(rows: readonly ReadsRow[]): Chart {
   const longestMs = 1.5 * Math.max(...rows.map(({ latencyUs }) => (latencyUs?.p90 ?? 0) / 1000), 1);
   const caption =
-    'Without faults, and without the way from the client to the node and back. Lease reads and stale reads take no time at the node.';
+    'Without faults, and without the way from the client to the node and back. ' +
+    'Lease reads and stale reads take no time at the node.';
   return chartOf('latency', caption, (width) =>
     lineChart({
       title: 'Latency of reads',

@@ -27,7 +27,9 @@ export function presentTiming(result: TimingResult): Presentation {
   const verdicts = askedRows(result).map((asked) => ({ asked, verdict: verdictOn(result, asked) }));
   return {
     name: 'timing',
-    title: `Is a heartbeat interval of ${plainMs(request.heartbeatMs)} ms with election timeouts of ${settingText(request)} sensible?`,
+    title:
+      `Is a heartbeat interval of ${plainMs(request.heartbeatMs)} ms ` +
+      `with election timeouts of ${settingText(request)} sensible?`,
     verdict: overall(verdicts.map(({ verdict }) => verdict)),
     conditions: conditionsOf(result),
     tables: request.rttsMs.map((rttMs, i) => tableOf(rttMs, rows, i === 0)),
@@ -59,8 +61,10 @@ function conditionsOf({ request, rows }: TimingResult): readonly string[] {
   const { nodes, diskMs, lossPercent, mtbfSeconds, seeds } = request;
   const [first] = rows;
   return [
-    `${nodes} nodes. A disk sync takes ${plainMs(diskMs)} ms (median), ${lossPercent} % of messages are lost, and a leader fails once in ${spanText(mtbfSeconds)}.`,
-    `${counted(seeds, 'trial')} for each setting${first === undefined ? '' : `, with ${first.hours.toFixed(1)} hours of virtual time in all`}. No node fails until the end of a trial, when the leader crashes at a random moment.`,
+    `${nodes} nodes. A disk sync takes ${plainMs(diskMs)} ms (median), ${lossPercent} % of messages are lost, ` +
+      `and a leader fails once in ${spanText(mtbfSeconds)}.`,
+    `${counted(seeds, 'trial')} ` +
+      `for each setting${first === undefined ? '' : `, with ${first.hours.toFixed(1)} hours of virtual time in all`}. No node fails until the end of a trial, when the leader crashes at a random moment.`,
   ];
 }
 
@@ -71,7 +75,9 @@ export function spanText(seconds: number): string {
 }
 
 const COLUMNS =
-  'p50 and p99: milliseconds without a leader after a crash. Split: crashes after which the first election had no winner. Needless: elections that replaced a working leader. Leaderless: all time without a leader. Commit: milliseconds until a write is committed. Heartbeats/s: heartbeat messages and their replies per second.';
+  'p50 and p99: milliseconds without a leader after a crash. Split: crashes after which the first election had no ' +
+  'winner. Needless: elections that replaced a working leader. Leaderless: all time without a leader. Commit: ' +
+  'milliseconds until a write is committed. Heartbeats/s: heartbeat messages and their replies per second.';
 
 /** The changes as a table shows them. The JSON and CSV output keep the names of the experiment. */
 const CHANGES: ReadonlyMap<string | null, string> = new Map([
@@ -151,7 +157,8 @@ function paragraphs(result: TimingResult, asked: TimingRow, verdict: Verdict): r
   const lost =
     spareHeartbeats === 0
       ? 'A single lost heartbeat can start an election.'
-      : `${spareHeartbeats === 1 ? 'One heartbeat' : `${grouped(spareHeartbeats)} heartbeats in a row`} can be lost without an election.`;
+      : `${spareHeartbeats === 1 ? 'One heartbeat' : `${grouped(spareHeartbeats)} heartbeats in a row`} ` +
+        'can be lost without an election.';
   const failure =
     asked.leaderlessUs === null
       ? 'No trial elected a new leader.'
@@ -186,8 +193,10 @@ function betterWords(
   if (better !== null) {
     const cost =
       better.heartbeatsPerSecond > asked.heartbeatsPerSecond
-        ? `It needs ${grouped(better.heartbeatsPerSecond - asked.heartbeatsPerSecond)} more heartbeat messages per second.`
-        : `It has less margin: the shortest timeout is then ${times((1000 * better.electionMinMs) / (better.broadcastUs ?? 1))} the broadcast time.`;
+        ? `It needs ${grouped(better.heartbeatsPerSecond - asked.heartbeatsPerSecond)} ` +
+          'more heartbeat messages per second.'
+        : 'It has less margin: the shortest timeout is then ' +
+          `${times((1000 * better.electionMinMs) / (better.broadcastUs ?? 1))} the broadcast time.`;
     return `Better: ${changedTo(better)}. In 99 % of cases there is then a new leader within ${usText(better.leaderlessUs?.p99)} ms instead of ${usText(
       asked.leaderlessUs?.p99,
     )} ms. ${cost}`;
@@ -201,7 +210,9 @@ function betterWords(
       : 'Shorter timeouts would give more margin.';
   }
   const longer = neighbours.find(({ change }) => change === 'twice as long timeouts');
-  const wanted = `The rule needs a shortest timeout of at least ten broadcast times, which is ${msText((10 * asked.electionMinMs) / Math.max(timeoutInBroadcasts, 1e-9))} ms here.`;
+  const wanted =
+    'The rule needs a shortest timeout of at least ten broadcast times, ' +
+    `which is ${msText((10 * asked.electionMinMs) / Math.max(timeoutInBroadcasts, 1e-9))} ms here.`;
   return longer === undefined
     ? wanted
     : `${wanted} With timeouts twice as long, ${splitText(longer)} of the first elections had no winner instead of ${splitText(
@@ -227,14 +238,18 @@ function calmerWords(asked: TimingRow, neighbours: readonly TimingRow[]): string
 }
 
 function changedTo(row: TimingRow): string {
-  return `${changeText(row)}, which is a heartbeat interval of ${plainMs(row.heartbeatMs)} ms with timeouts of ${settingText(row)}`;
+  return (
+    `${changeText(row)}, ` +
+    `which is a heartbeat interval of ${plainMs(row.heartbeatMs)} ms with timeouts of ${settingText(row)}`
+  );
 }
 
 function plotOf(rttMs: number, rows: readonly TimingRow[]): Chart {
   const shown = rows.filter((row) => row.rttMs === rttMs);
   const name = `rtt-${String(rttMs).replace('.', '_')}`;
   const caption =
-    'The bar is the median. The thin line ends at p99, which is also in brackets: 99 % of crashes had a new leader within this time.';
+    'The bar is the median. The thin line ends at p99, which is also in brackets: ' +
+    '99 % of crashes had a new leader within this time.';
   return chartOf(name, caption, (width) =>
     barChart({
       title: `Time without a leader after a crash, round trip ${plainMs(rttMs)} ms`,
@@ -243,7 +258,8 @@ function plotOf(rttMs: number, rows: readonly TimingRow[]): Chart {
       description: shown
         .map(
           (row) =>
-            `${nameOf(row)}: half within ${usText(row.leaderlessUs?.p50)} ms, 99 % within ${usText(row.leaderlessUs?.p99)} ms.`,
+            `${nameOf(row)}: ` +
+            `half within ${usText(row.leaderlessUs?.p50)} ms, 99 % within ${usText(row.leaderlessUs?.p99)} ms.`,
         )
         .join(' '),
       bars: shown.map((row) => ({

@@ -93,7 +93,9 @@ export function curveSection(record: CampaignRecord): Markup | null {
   const curve = (width: number): string =>
     lineChart({
       title: `Different situations of the cluster: ${grouped(coverage.states)}${coverage.full ? ' or more' : ''}`,
-      description: `The number of different situations seen after each number of ${noun}s. It rises to ${grouped(coverage.states)} after ${counted(coverage.runs, noun)}.`,
+      description:
+        `The number of different situations seen after each number of ${noun}s. ` +
+        `It rises to ${grouped(coverage.states)} after ${counted(coverage.runs, noun)}.`,
       x: { label: `${noun}s`, scale: 'linear' },
       y: { label: 'situations', scale: 'linear' },
       series: [{ name: '', points: situations }],

@@ -18,7 +18,9 @@ import { REPORT_STYLE } from './report-style.ts';
 export function campaignPage(record: CampaignRecord, pages: CasePages, more: Markup | null): string {
   const { summary } = record;
   return htmlPage({
-    title: `${subject(summary)}: ${counted(summary.seeds, nounOf(summary))}, ${campaignVerdict(summary).word.toLowerCase()} - Whitewater`,
+    title:
+      `${subject(summary)}: ` +
+      `${counted(summary.seeds, nounOf(summary))}, ${campaignVerdict(summary).word.toLowerCase()} - Whitewater`,
     style: REPORT_STYLE,
     body: html` ${head(summary)}
     ${newViolations(summary, pages)}${knownSection(summary)}${undecidedSection(summary, pages)} ${nextSection(record)}
@@ -56,7 +58,8 @@ function head(summary: CampaignSummary): Markup {
 
 function guidance({ guided, generations = 0, corpusSize = 0 }: CampaignSummary): string {
   return guided
-    ? ` The campaign was guided: it kept ${counted(corpusSize, 'plan')} for mutation in ${counted(generations, 'generation')}. Numbers are those of runs, not seeds.`
+    ? ` The campaign was guided: it kept ${counted(corpusSize, 'plan')} for mutation ` +
+        `in ${counted(generations, 'generation')}. Numbers are those of runs, not seeds.`
     : '';
 }
 

@@ -32,7 +32,9 @@ export function killPlot(mutants: readonly MutantResult[], sought: CheckerClass,
   const words: ChartWords = {
     title: 'Seeds until each mutant is found',
     subtitle: `dot: a trial; band: confidence interval of the median; line: median; ${sought} checkers`,
-    description: `${counted(rows.length, 'mutant')}, in the order in which they are found. The axis goes from 1 to ${counted(most, 'seed')}.`,
+    description:
+      `${counted(rows.length, 'mutant')}, in the order in which they are found. ` +
+      `The axis goes from 1 to ${counted(most, 'seed')}.`,
     width,
   };
   const isAbove = isNarrow(words);
@@ -78,7 +80,8 @@ function killRow(
     'g',
     {},
     tooltip(
-      `${id}: median ${median === null ? 'above the limit' : grouped(median)} of ${counted(trials, 'trial')}: ${values.map(grouped).join(', ')}`,
+      `${id}: median ${median === null ? 'above the limit' : grouped(median)} of ${counted(trials, 'trial')}: ` +
+        `${values.map(grouped).join(', ')}`,
     ),
     textAt(isAbove ? left + 5 : left - 12, wordsAt, id, {
       'text-anchor': isAbove ? 'start' : 'end',

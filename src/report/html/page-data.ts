@@ -19,7 +19,9 @@ export interface PageData {
    * Absent if the page cannot contain it.
    */
   readonly code?: string;
-  /** The same for a library that was compiled to WebAssembly: its module, compressed with gzip and encoded in base64. */
+  /**
+   * The same for a library that was compiled to WebAssembly: its module, compressed with gzip and encoded in base64.
+   */
   readonly wasm?: string;
   /** Why the page contains no code, as the end of a sentence. */
   readonly withoutCode?: string;

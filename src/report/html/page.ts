@@ -21,7 +21,9 @@ export interface HtmlPage {
  * The page may use its own styles, embedded images and the one script. The browser blocks everything else,
  * even if a name contained HTML that was not escaped.
  */
-const POLICY = `default-src 'none'; script-src '${COPY_SCRIPT_HASH}'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'`;
+const POLICY =
+  `default-src 'none'; script-src '${COPY_SCRIPT_HASH}'; style-src 'unsafe-inline'; ` +
+  `img-src data:; base-uri 'none'; form-action 'none'`;
 
 export function htmlPage({ title, body, style = '' }: HtmlPage): string {
   return markupText(

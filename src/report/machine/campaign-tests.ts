@@ -13,7 +13,9 @@ export function campaignTests(summary: CampaignSummary): TestReport {
   const noun = nounOf(summary);
   return {
     name: `campaign ${subject}, profile ${profile}`,
-    summary: `${campaignVerdict(summary).word.toLowerCase()}: ${counted(seeds, noun)}, ${grouped(passed)} passed, ${failedWords(summary)}, ${grouped(unknown)} unknown`,
+    summary:
+      `${campaignVerdict(summary).word.toLowerCase()}: ` +
+      `${counted(seeds, noun)}, ${grouped(passed)} passed, ${failedWords(summary)}, ${grouped(unknown)} unknown`,
     wallSeconds,
     properties: [
       ['system', system],

@@ -66,8 +66,10 @@ function headOf({ checker, awaitedSince }: Violation, steps: number, events: num
     return `How ${subject} violates ${checker} (${counted(steps, 'step')} of ${counted(events, 'event')}):`;
   }
   return (
-    `In ${subject.replace(/,$/, '')}, ${checker} is violated because something did NOT happen, so there is no causal chain. ` +
-    `The wait began at event ${grouped(awaitedSince)} and lasted until the run ended at event ${grouped(events)}. What happened in that time:`
+    `In ${subject.replace(/,$/, '')}, ${checker} is violated because something did NOT happen, ` +
+    'so there is no causal chain. ' +
+    (`The wait began at event ${grouped(awaitedSince)} and lasted until the run ended at event ${grouped(events)}. ` +
+      'What happened in that time:')
   );
 }
 

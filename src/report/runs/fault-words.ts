@@ -10,7 +10,9 @@ import type { FaultAction, Target } from '../../kernel/plan.ts';
 /** What the description of a fault depends on, in addition to the fault itself. */
 export type FaultContext = Omit<FaultWords, 'node'>;
 
-/** Returns a phrase such as "cut the link from node 1 to node 2 for 50 ms" or "network partition: nodes 1, 2 | node 3". */
+/**
+ * Returns a phrase such as "cut the link from node 1 to node 2 for 50 ms" or "network partition: nodes 1, 2 | node 3".
+ */
 export function tellFault(fault: FaultAction, context: FaultContext, types?: FaultTypes): string {
   return typeOf(fault, types).describe(fault, wordsFor(context));
 }
@@ -40,7 +42,9 @@ export function tellCrash({ unsynced, kept, torn, lied = 0 }: CrashDamage): stri
   if (unsynced === 0) return 'crashes (all its writes were on disk)';
   if (lied > 0) {
     const later = lied === unsynced ? '' : ', and all later records';
-    return `crashes (loses ${lied === 1 ? 'a record' : `${lied} records`} that its disk had reported as synced${later})`;
+    return (
+      `crashes (loses ${lied === 1 ? 'a record' : `${lied} records`} ` + `that its disk had reported as synced${later})`
+    );
   }
   const last = torn ? '; a torn record remains on disk' : '';
   if (kept === unsynced)

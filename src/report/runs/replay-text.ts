@@ -58,7 +58,8 @@ function verdictLines(result: ReplayResult, width: number, paint: Paint): readon
   ];
   const run = `${grouped(events)} events in ${virtualSeconds.toFixed(3)} virtual seconds`;
   return [
-    `${paint.bold(word)}  ${printable(system)}${mutant === null ? '' : `, broken by ${mutant}`}: ${run}, digest ${digest}`,
+    `${paint.bold(word)}  ${printable(system)}${mutant === null ? '' : `, broken by ${mutant}`}: ` +
+      `${run}, digest ${digest}`,
     ...(unknown === null ? [] : wrap(unknown, width).map(paint.doubtful)),
     ...(trace !== undefined ? [] : violations).flatMap((each) => violationLines(each, width, paint)),
   ];
@@ -67,7 +68,8 @@ function verdictLines(result: ReplayResult, width: number, paint: Paint): readon
 export function violationLines(violation: Violation, width: number, paint: Paint): readonly string[] {
   const { checker, class: checkerClass, event, timeUs, message, source, evidence = [] } = violation;
   return [
-    `${paint.bad(printable(checker))} (${checkerClass}) at event ${grouped(event)}, ${(timeUs / 1_000_000).toFixed(6)} s`,
+    `${paint.bad(printable(checker))} (${checkerClass}) at event ${grouped(event)}, ` +
+      `${(timeUs / 1_000_000).toFixed(6)} s`,
     ...indented(message, width),
     ...evidence.map((line) => `    ${printable(line)}`),
     `  ${paint.dim(`see ${printable(source)}`)}`,
@@ -97,7 +99,8 @@ function expectationLines(
     const unchanged =
       'If you have changed neither the code nor the case, the run is not deterministic (check with --verify).';
     return wrap(
-      `The run passes: the recorded violation ${signature} is gone. Run a campaign to test your correction with other seeds. ${unchanged}`,
+      `The run passes: the recorded violation ${signature} is gone. ` +
+        `Run a campaign to test your correction with other seeds. ${unchanged}`,
       width,
     );
   }
@@ -108,7 +111,8 @@ function expectationLines(
       : `The expected violation ${signature} was not found`;
   const reason = isOtherVersion
     ? 'The program has changed since then.'
-    : `The case ${isOwnSystem ? 'or the code of the system ' : ''}was edited, or the run is not deterministic (check with --verify).`;
+    : `The case ${isOwnSystem ? 'or the code of the system ' : ''}was edited, ` +
+      'or the run is not deterministic (check with --verify).';
   const text = `${outcome}. ${reason}`;
   return [...version, ...wrap(text, width).map(paint.doubtful)];
 }

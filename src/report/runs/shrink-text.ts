@@ -42,8 +42,12 @@ export function shrinkText(result: ShrinkResult, options: ShrinkTextOptions, pai
     const what = checker === null ? 'no violation' : `no violation of ${checker}`;
     return wrap(`Nothing to shrink: ${subject} shows ${what}.`, width).join('\n');
   }
-  const size = `${counted(after.faults, 'fault')}, ${counted(after.operations, 'operation')} and ${counted(after.decisions, 'decision')}`;
-  const head = `${subject} violates ${violation.checker} (${violation.class}) on ${counted(after.nodes, 'node')} with ${size}.`;
+  const size =
+    `${counted(after.faults, 'fault')}, ` +
+    `${counted(after.operations, 'operation')} and ${counted(after.decisions, 'decision')}`;
+  const head =
+    `${subject} violates ${violation.checker} (${violation.class}) on ${counted(after.nodes, 'node')} ` +
+    `with ${size}.`;
   const ended = complete
     ? `nothing more can be removed (${counted(attempts, 'attempt')})`
     : `stopped after ${counted(attempts, 'attempt')}: more may be removable`;

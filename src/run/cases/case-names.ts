@@ -178,7 +178,9 @@ function whenProblems({ point, side }: When, system: System): readonly Problem[]
   }
   if (side !== 'durable' || effect === 'persist') return [];
   const writes = points.filter(([, candidate]) => candidate.effect === 'persist').map(([name]) => name);
-  const problem = `must be "before" or "after", because ${point} is a ${effect}. Only writes become durable: ${writes.join(', ')}`;
+  const problem =
+    `must be "before" or "after", because ${point} is a ${effect}. ` +
+    `Only writes become durable: ${writes.join(', ')}`;
   return [{ path: 'side', problem, value: side }];
 }
 

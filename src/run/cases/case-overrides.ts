@@ -1,6 +1,6 @@
 /**
- * Checks that the overrides of a Case have the names of decisions, and values that fit. Names that no decision can have would
- * otherwise be ignored silently.
+ * Checks that the overrides of a Case have the names of decisions, and values that fit. Names that no decision can have
+ * would otherwise be ignored silently.
  */
 import type { NameParts } from '../../kernel/decisions/decision.ts';
 import { exampleNames, readName } from '../../kernel/decisions/decisions.ts';
@@ -58,7 +58,9 @@ function nameProblem(
   }
   const clients = workload.clients + (workload.operator === undefined ? 0 : 1);
   if (client !== undefined && Number(client) > clients) {
-    return `names client ${client}, but this case has ${clients === 0 ? 'no clients' : `only clients up to ${clients}`}`;
+    return (
+      `names client ${client}, ` + `but this case has ${clients === 0 ? 'no clients' : `only clients up to ${clients}`}`
+    );
   }
   if (node !== undefined && !isNode(node, nodes)) return strangerProblem(node, nodes);
   if (timer === undefined || system.timers.includes(timer)) return null;
@@ -70,5 +72,6 @@ function operationProblem(value: Json, system: System, by: 'client' | 'operator'
   const parsed = system.parseOperation?.(value, by) ?? system.parseCommand(value);
   return parsed.ok
     ? null
-    : `must be an operation of ${by === 'client' ? 'a client' : 'the operator'}, or null: ${parsed.problems.map(({ problem }) => problem).join('; ')}`;
+    : `must be an operation of ${by === 'client' ? 'a client' : 'the operator'}, or null: ` +
+        `${parsed.problems.map(({ problem }) => problem).join('; ')}`;
 }

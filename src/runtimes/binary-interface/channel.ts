@@ -12,7 +12,10 @@ export interface Answered {
   readonly length: number;
 }
 
-/** The library has crashed, has not returned, or has reported that it can't continue. This is a finding about the library. */
+/**
+ * The library has crashed, has not returned, or has reported that it can't continue. This is a finding about the
+ * library.
+ */
 export class LibraryFailure extends Error {
   override readonly name = 'LibraryFailure';
   readonly source = 'src/systems/library/library.ts: a library handles every event';

@@ -1,6 +1,7 @@
 /**
- * The binary format in which foreign libraries receive events and answer them. `adapters/c/whitewater.h` and its counterparts in
- * other languages implement the other side. All numbers are unsigned and little-endian; those of 64 bits stay below 2^53.
+ * The binary format in which foreign libraries receive events and answer them. `adapters/c/whitewater.h` and its
+ * counterparts in other languages implement the other side. All numbers are unsigned and little-endian; those of 64
+ * bits stay below 2^53.
  */
 
 /** The version of the format. Adapters report theirs. */

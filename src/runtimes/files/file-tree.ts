@@ -1,6 +1,6 @@
 /**
- * The folders and files behind `MemoryFiles`, and what each record changes in them. Operations and restarts both apply records
- * here, so that they give the same files. The checks that a program expects are in `memory-files.ts`.
+ * The folders and files behind `MemoryFiles`, and what each record changes in them. Operations and restarts both apply
+ * records here, so that they give the same files. The checks that a program expects are in `memory-files.ts`.
  */
 import { assert, present, unreachable } from '../../base/assert.ts';
 import type { FileRecord } from './files.ts';
@@ -8,7 +8,9 @@ import type { FileRecord } from './files.ts';
 export interface FileNode {
   readonly type: 'file';
   readonly inode: number;
-  /** Has room for later writes. Bytes from `size` on are 0, and so are those between the end of the array and `size`. */
+  /**
+   * Has room for later writes. Bytes from `size` on are 0, and so are those between the end of the array and `size`.
+   */
   bytes: Uint8Array;
   size: number;
   /** False after the file was removed. An open descriptor can still use it, but a restart can't bring it back. */

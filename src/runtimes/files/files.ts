@@ -1,6 +1,6 @@
 /**
- * The files of a virtual machine, in memory. Every change is also a record, so that a node can restart with the changes that
- * were durable when it crashed.
+ * The files of a virtual machine, in memory. Every change is also a record, so that a node can restart with the changes
+ * that were durable when it crashed.
  */
 
 /** The names of POSIX. */
@@ -35,8 +35,8 @@ export interface FileStat {
 }
 
 /**
- * One change. Folders and files are named by their inodes, so that a file can be written after it was renamed. The root has the
- * inode 1.
+ * One change. Folders and files are named by their inodes, so that a file can be written after it was renamed. The root
+ * has the inode 1.
  */
 export type FileRecord =
   | {
@@ -58,16 +58,22 @@ export type FileRecord =
     };
 
 /**
- * Paths are absolute, or relative to the root. All methods throw a `FileError` if they fail, and then change nothing. A file that
- * is removed while it is open can be used until it is closed.
+ * Paths are absolute, or relative to the root. All methods throw a `FileError` if they fail, and then change nothing. A
+ * file that is removed while it is open can be used until it is closed.
  */
 export interface Files {
   /** Returns a file descriptor from 3. A folder can be opened too, but only for `statOf` and `close`. */
   open(path: string, flags: OpenFlags): number;
   close(descriptor: number): void;
-  /** Reads into `target` from `position`, or from the current position, which then advances. Returns the number of bytes; 0 at the end. */
+  /**
+   * Reads into `target` from `position`, or from the current position, which then advances. Returns the number of
+   * bytes; 0 at the end.
+   */
   read(descriptor: number, target: Uint8Array, position: number | null): number;
-  /** Writes all bytes at `position`, or at the current position, which then advances. A gap before them is filled with zeros. */
+  /**
+   * Writes all bytes at `position`, or at the current position, which then advances. A gap before them is filled with
+   * zeros.
+   */
   write(descriptor: number, bytes: Uint8Array, position: number | null): void;
   /** Shortens the file, or fills it with zeros up to `size`. */
   truncate(descriptor: number, size: number): void;

@@ -1,6 +1,6 @@
 /**
- * The files of a virtual machine. They fail in the same cases, and with the same errors, as those of Linux. A restart passes the
- * records that were durable to the constructor.
+ * The files of a virtual machine. They fail in the same cases, and with the same errors, as those of Linux. A restart
+ * passes the records that were durable to the constructor.
  */
 import { assert } from '../../base/assert.ts';
 import { FileError, type FileRecord, type Files, type FileStat, type OpenFlags } from './files.ts';

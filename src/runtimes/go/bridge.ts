@@ -1,6 +1,6 @@
 /**
- * How the host calls functions of a Go program. Go knows the bridge as the object that runs it. The host stores a call in the member
- * `_pendingEvent`, and resumes the program, which takes the call from there.
+ * How the host calls functions of a Go program. Go knows the bridge as the object that runs it. The host stores a call
+ * in the member `_pendingEvent`, and resumes the program, which takes the call from there.
  */
 import { FunctionValue, type ObjectValue, type Value } from './values.ts';
 

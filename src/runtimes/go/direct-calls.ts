@@ -1,14 +1,14 @@
 /**
- * Makes reading and writing fast. Go implements the functions of its package `syscall` with many calls of JavaScript, a callback and
- * several changes of goroutines, which takes longer than most programs need for a line. So instructions are inserted at their
- * beginnings, which call the host once. They use the function `runtime.wasmWrite`, which every Go program imports, and two fixed
- * addresses that Go never uses: one has the operation, and one its outcome. If the host fails, the original instructions follow, and find
- * the error.
+ * Makes reading and writing fast. Go implements the functions of its package `syscall` with many calls of JavaScript, a
+ * callback and several changes of goroutines, which takes longer than most programs need for a line. So instructions
+ * are inserted at their beginnings, which call the host once. They use the function `runtime.wasmWrite`, which every Go
+ * program imports, and two fixed addresses that Go never uses: one has the operation, and one its outcome. If the host
+ * fails, the original instructions follow, and find the error.
  *
- * If there is no input, `syscall.Read` calls `runtime.handleEvent`, as the host does with `resume`. That function finds no event, lets
- * all other goroutines run until they wait, and then pauses the program. Its return address is the beginning of `syscall.Read`. When
- * the host resumes the program, `runtime.handleEvent` begins again in the same place. If there is input, it returns from
- * `syscall.Read` with it. Otherwise it handles the event.
+ * If there is no input, `syscall.Read` calls `runtime.handleEvent`, as the host does with `resume`. That function finds
+ * no event, lets all other goroutines run until they wait, and then pauses the program. Its return address is the
+ * beginning of `syscall.Read`. When the host resumes the program, `runtime.handleEvent` begins again in the same place.
+ * If there is input, it returns from `syscall.Read` with it. Otherwise it handles the event.
  */
 import {
   call,

@@ -1,4 +1,7 @@
-/** The host's side of direct-calls.ts: reads and writes standard streams and files, with the arguments on the stack of the program. */
+/**
+ * The host's side of direct-calls.ts: reads and writes standard streams and files, with the arguments on the stack of
+ * the program.
+ */
 import { FileError, type Files } from '../files/files.ts';
 import type { Machine } from '../program.ts';
 import { OPERATION, OUTCOME } from './direct-calls.ts';

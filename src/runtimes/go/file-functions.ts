@@ -1,6 +1,6 @@
 /**
- * The object `fs` of a Go program: the functions of Node.js with which Go implements files. Each gets a callback as its last
- * argument. It is called after all goroutines have stopped, as in Node.js.
+ * The object `fs` of a Go program: the functions of Node.js with which Go implements files. Each gets a callback as its
+ * last argument. It is called after all goroutines have stopped, as in Node.js.
  */
 import { FileError, type FileStat } from '../files/files.ts';
 import type { DirectHost } from './direct-host.ts';

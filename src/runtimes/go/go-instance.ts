@@ -1,4 +1,7 @@
-/** Instances of a Go module. Those of earlier processes are used again, because new memory takes most of the time of a start. */
+/**
+ * Instances of a Go module. Those of earlier processes are used again, because new memory takes most of the time of a
+ * start.
+ */
 import { assert } from '../../base/assert.ts';
 import { GoMemory } from './go-memory.ts';
 import { PAGE_BYTES, VISIBLE_PAGES } from './reusable-memory.ts';

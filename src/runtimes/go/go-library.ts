@@ -1,8 +1,8 @@
 /**
- * Calls a library in Go that has goroutines and timers of its own. It is a program for JavaScript, and each node is a process with its
- * own memory and clock, so a node can crash alone. It reads requests from its standard input, each after its length. When it waits
- * again, a request without content asks for the answer, which it writes to its standard output: the status of the node, and everything
- * that the node has requested since the last answer.
+ * Calls a library in Go that has goroutines and timers of its own. It is a program for JavaScript, and each node is a
+ * process with its own memory and clock, so a node can crash alone. It reads requests from its standard input, each
+ * after its length. When it waits again, a request without content asks for the answer, which it writes to its standard
+ * output: the status of the node, and everything that the node has requested since the last answer.
  */
 import { present } from '../../base/assert.ts';
 import type { Micros } from '../../protocol.ts';

@@ -1,6 +1,6 @@
 /**
- * The memory of a Go program, as its calls to the host use it. Arguments and results are at the stack pointer, in places of 8
- * bytes. Addresses and lengths have 64 bits, but the upper half is always 0.
+ * The memory of a Go program, as its calls to the host use it. Arguments and results are at the stack pointer, in
+ * places of 8 bytes. Addresses and lengths have 64 bits, but the upper half is always 0.
  */
 
 const HIGH = 0x1_0000_0000;

@@ -1,4 +1,7 @@
-/** A running Go program. It runs until all goroutines wait, and continues with input, a timer or a completed file operation. */
+/**
+ * A running Go program. It runs until all goroutines wait, and continues with input, a timer or a completed file
+ * operation.
+ */
 import type { Micros } from '../../protocol.ts';
 import { type Machine, type Process, ProgramError } from '../program.ts';
 import { Bridge } from './bridge.ts';
@@ -154,7 +157,8 @@ export class GoProcess implements Process, FileHost, RuntimeHost {
     const size = texts.reduce((sum, text) => sum + 8 + (text?.length ?? 0), 0);
     if (size > WORDS.end - WORDS.start) {
       throw new ProgramError(
-        `the arguments and environment variables of a Go program can have ${WORDS.end - WORDS.start} bytes, but these need ${size}`,
+        `the arguments and environment variables of a Go program can have ${WORDS.end - WORDS.start} bytes, ` +
+          `but these need ${size}`,
       );
     }
     const { memory } = this.instance;

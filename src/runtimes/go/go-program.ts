@@ -1,4 +1,7 @@
-/** Runs ordinary Go programs that were built with `GOOS=js GOARCH=wasm`. All versions from Go 1.21 have the same interface. */
+/**
+ * Runs ordinary Go programs that were built with `GOOS=js GOARCH=wasm`. All versions from Go 1.21 have the same
+ * interface.
+ */
 import { type Program, ProgramLoadError } from '../program.ts';
 import { accelerated } from './accelerated.ts';
 import { GoInstances } from './go-instance.ts';
@@ -12,8 +15,8 @@ export function loadGoProgram(file: Uint8Array): Program {
 }
 
 /**
- * For modules that were compiled elsewhere, because browsers compile large modules only with `WebAssembly.compile`. Call
- * `accelerated` before. Throws a `ProgramLoadError` if the module is no Go program.
+ * For modules that were compiled elsewhere, because browsers compile large modules only with `WebAssembly.compile`.
+ * Call `accelerated` before. Throws a `ProgramLoadError` if the module is no Go program.
  */
 export function goProgram(module: WebAssembly.Module): Program {
   const found = otherTarget(module);

@@ -1,7 +1,7 @@
 /**
- * The instructions of WebAssembly that are inserted into Go's functions. Go's stack pointer is the first global variable. It points to
- * the return address of the function, and the arguments and results follow. A function gets the number of the place where it continues
- * after a pause, or 0 when it is called, and returns 1 if the program pauses.
+ * The instructions of WebAssembly that are inserted into Go's functions. Go's stack pointer is the first global
+ * variable. It points to the return address of the function, and the arguments and results follow. A function gets the
+ * number of the place where it continues after a pause, or 0 when it is called, and returns 1 if the program pauses.
  */
 import { signed, unsigned } from './wasm-format.ts';
 

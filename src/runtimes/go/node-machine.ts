@@ -1,6 +1,6 @@
 /**
- * The machine of a node that is a process of its own. It has the clock of the simulated node. What a crash must not lose is stored by
- * the simulator, so files are only for the time until then, and writing them takes no time.
+ * The machine of a node that is a process of its own. It has the clock of the simulated node. What a crash must not
+ * lose is stored by the simulator, so files are only for the time until then, and writing them takes no time.
  */
 import { Stream } from '../../base/random.ts';
 import type { Micros } from '../../protocol.ts';

@@ -1,6 +1,6 @@
 /**
- * The values that a Go program refers to. A reference has 64 bits: a floating-point number stands for itself, 0 for `undefined`, and
- * a NaN contains the type and the number of any other value.
+ * The values that a Go program refers to. A reference has 64 bits: a floating-point number stands for itself, 0 for
+ * `undefined`, and a NaN contains the type and the number of any other value.
  */
 import type { GoMemory } from './go-memory.ts';
 import { FunctionValue, type ObjectValue, type Value } from './values.ts';

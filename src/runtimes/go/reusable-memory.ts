@@ -1,6 +1,7 @@
 /**
- * Lets a process use the memory of an earlier one, which is much faster than new memory. Memory can't become smaller, and Go takes
- * addresses from its size. So the instructions here keep the size that the process sees at a fixed address, which Go never uses.
+ * Lets a process use the memory of an earlier one, which is much faster than new memory. Memory can't become smaller,
+ * and Go takes addresses from its size. So the instructions here keep the size that the process sees at a fixed
+ * address, which Go never uses.
  */
 import {
   aboveI32,

@@ -1,4 +1,6 @@
-/** The functions that Go's runtime imports: the clock, timers, random bytes, error output, and the end of the program. */
+/**
+ * The functions that Go's runtime imports: the clock, timers, random bytes, error output, and the end of the program.
+ */
 import { DIRECT_CALL } from './direct-calls.ts';
 import { callDirectly, type DirectHost } from './direct-host.ts';
 import { fillRandomly } from './global.ts';

@@ -37,7 +37,9 @@ export class StandardInput {
     this.serve();
   }
 
-  /** Returns the number of bytes, or null if there is no input yet. Then `canResume` says when to resume the program. */
+  /**
+   * Returns the number of bytes, or null if there is no input yet. Then `canResume` says when to resume the program.
+   */
   readNow(target: Uint8Array): number | null {
     this.isPaused = !this.isReady;
     return this.isReady ? this.take(target) : null;

@@ -29,8 +29,8 @@ export class Timers {
   }
 
   /**
-   * Returns whether a timer is due. Go clears such a timer as soon as it runs. If it does not, because its own clock is a little
-   * behind, the timer is due again a millisecond later.
+   * Returns whether a timer is due. Go clears such a timer as soon as it runs. If it does not, because its own clock is
+   * a little behind, the timer is due again a millisecond later.
    */
   expire(nowNs: number): boolean {
     let hasExpired = false;

@@ -1,6 +1,7 @@
 /**
- * The functions that Go's package `syscall/js` imports. Each reads its arguments from the stack, and writes its result behind them.
- * A called function can run Go code, which can move the stack, so `stackPointer` returns where it is afterwards.
+ * The functions that Go's package `syscall/js` imports. Each reads its arguments from the stack, and writes its result
+ * behind them. A called function can run Go code, which can move the stack, so `stackPointer` returns where it is
+ * afterwards.
  */
 import type { GoMemory } from './go-memory.ts';
 import { encoded } from './go-memory.ts';
@@ -27,7 +28,9 @@ export function valueFunctions(
 ): Readonly<Record<string, ImportedFunction>> {
   const load = (at: number) => references.load(memory, at);
   const store = (at: number, value: Value) => references.store(memory, at, value);
-  /** Stores the result of a call, or the exception, and whether it succeeded. `place` is where they are on the stack. */
+  /**
+   * Stores the result of a call, or the exception, and whether it succeeded. `place` is where they are on the stack.
+   */
   const call = (place: number, run: () => Value) => {
     const { isOk, value } = attempt(run);
     const at = stackPointer() + place;

@@ -1,6 +1,6 @@
 /**
- * The JavaScript values that a Go program sees through `syscall/js`. Objects and functions are simulated, so a program can reach
- * nothing but what `global.ts` offers.
+ * The JavaScript values that a Go program sees through `syscall/js`. Objects and functions are simulated, so a program
+ * can reach nothing but what `global.ts` offers.
  */
 
 export type Value = undefined | null | boolean | number | string | Uint8Array | Value[] | ObjectValue;

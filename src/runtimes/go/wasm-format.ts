@@ -1,6 +1,6 @@
 /**
- * Reads the parts of a WebAssembly module that are needed to insert instructions into its functions. Damaged modules give meaningless
- * results, and never an endless loop: the engine refuses them later.
+ * Reads the parts of a WebAssembly module that are needed to insert instructions into its functions. Damaged modules
+ * give meaningless results, and never an endless loop: the engine refuses them later.
  */
 
 const SECTION = { custom: 0, imports: 2, elements: 9, code: 10 } as const;
@@ -67,7 +67,9 @@ export function sectionsOf(module: Uint8Array): readonly Section[] {
   return sections;
 }
 
-/** Returns the names of the imported functions, in the order of their numbers. Null: something else is imported, too. */
+/**
+ * Returns the names of the imported functions, in the order of their numbers. Null: something else is imported, too.
+ */
 export function importedFunctions(module: Uint8Array, sections: readonly Section[]): readonly string[] | null {
   const section = sections.find(({ id }) => id === SECTION.imports);
   if (section === undefined) return null;
@@ -83,8 +85,8 @@ export function importedFunctions(module: Uint8Array, sections: readonly Section
 }
 
 /**
- * Returns the place in the table of functions where the module's own functions begin, in the order of their numbers. Null: the table
- * does not have this form.
+ * Returns the place in the table of functions where the module's own functions begin, in the order of their numbers.
+ * Null: the table does not have this form.
  */
 export function tableStart(module: Uint8Array, sections: readonly Section[], importCount: number): number | null {
   const section = sections.find(({ id }) => id === SECTION.elements);

@@ -32,7 +32,9 @@ const BUILTIN = new RegExp(`^(node:.*|${builtinModules.filter((name) => !name.st
 const MOST_ERRORS = 5;
 const nodeRequire = createRequire(import.meta.url);
 
-/** What files say about themselves. `whitewaterFile` is defined at the beginning of each file that uses one of these. */
+/**
+ * What files say about themselves. `whitewaterFile` is defined at the beginning of each file that uses one of these.
+ */
 const ABOUT_FILE = {
   '__filename': 'whitewaterFile.filename',
   '__dirname': 'whitewaterFile.dirname',
@@ -122,7 +124,10 @@ function asModule(entry: string) {
   } satisfies BuildOptions;
 }
 
-/** Whether some files are CommonJS modules. They may use what strict code forbids, and code that works in strict mode works without it. */
+/**
+ * Whether some files are CommonJS modules. They may use what strict code forbids, and code that works in strict mode
+ * works without it.
+ */
 function hasOldModules({ inputs }: Metafile): boolean {
   return Object.entries(inputs).some(([path, { format }]) => format === 'cjs' && !path.startsWith('node:'));
 }
@@ -134,7 +139,10 @@ function mapOf(text: string): SourceMap {
 
 /** The first line of the text stays on the first line, so that the map is right. */
 function wrapped(text: string, isStrict: boolean, isAsync: boolean): string {
-  return `(${isAsync ? 'async ' : ''}function (whitewaterModule, require, module, exports) {${isStrict ? '"use strict";' : ''}${text}\n})`;
+  return (
+    `(${isAsync ? 'async ' : ''}function (whitewaterModule, require, module, ` +
+    `exports) {${isStrict ? '"use strict";' : ''}${text}\n})`
+  );
 }
 
 /** The folder of the program is the root of its machine. */
@@ -170,7 +178,8 @@ function aboutItself(text: string, path: string, entry: string): string {
   const filename = pathOnMachine(path, entry);
   const about = { filename, dirname: dirname(filename), url: `file://${encodeURI(filename)}`, isMain: path === entry };
   const main = text.includes('require.main') ? `,main:${path === entry ? 'module' : 'undefined'}` : '';
-  const definition = `${STRICT.test(text) ? '"use strict";' : ''}var whitewaterFile={...${JSON.stringify(about)}${main}};`;
+  const definition =
+    `${STRICT.test(text) ? '"use strict";' : ''}var ` + `whitewaterFile={...${JSON.stringify(about)}${main}};`;
   return definition + text.replace(OWN_REQUIRE, '');
 }
 

@@ -1,6 +1,7 @@
 /**
- * Runs programs for Node.js on virtual machines. Each process has a context of its own, in which `guest/` replaces the modules of
- * Node.js. Nothing in it runs by itself: promises settle before a call returns, and timers run when the machine wakes the process.
+ * Runs programs for Node.js on virtual machines. Each process has a context of its own, in which `guest/` replaces the
+ * modules of Node.js. Nothing in it runs by itself: promises settle before a call returns, and timers run when the
+ * machine wakes the process.
  */
 import type { SourceMap } from 'node:module';
 import { Script } from 'node:vm';

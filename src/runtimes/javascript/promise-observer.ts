@@ -1,6 +1,6 @@
 /**
- * Finds promises that settle while nothing waits for them, because Node.js ends a process if one of them was rejected. Node.js
- * itself would tell this only after a run, and to the simulator, as if the promise were its own.
+ * Finds promises that settle while nothing waits for them, because Node.js ends a process if one of them was rejected.
+ * Node.js itself would tell this only after a run, and to the simulator, as if the promise were its own.
  */
 import { promiseHooks } from 'node:v8';
 
@@ -18,7 +18,9 @@ class Same {
   }
 }
 
-/** Marks promises by a private member, which no program can see. A WeakSet takes longer than the promises themselves. */
+/**
+ * Marks promises by a private member, which no program can see. A WeakSet takes longer than the promises themselves.
+ */
 class Observed extends Same {
   readonly #isObserved = true;
 
@@ -50,8 +52,9 @@ let current: PromiseObserver | null = null;
 let isInstalled = false;
 
 /**
- * A promise is observed when another one is made for it, by `then` or `await`. There is one exception: `await` of a value that is no
- * promise makes a promise of the value, and names that of the function. But this promise settles at once.
+ * A promise is observed when another one is made for it, by `then` or `await`. There is one exception: `await` of a
+ * value that is no promise makes a promise of the value, and names that of the function. But this promise settles at
+ * once.
  */
 let latest: Settled | undefined;
 let source: Settled | undefined;

@@ -1,6 +1,6 @@
 /**
- * Runs an executable file as the program of a node. Its process uses the real clock, so its runs can't be repeated: a virtual second
- * takes a real one, and the output is read every millisecond.
+ * Runs an executable file as the program of a node. Its process uses the real clock, so its runs can't be repeated: a
+ * virtual second takes a real one, and the output is read every millisecond.
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { accessSync, closeSync, constants, openSync, readFileSync, readSync, rmSync, writeSync } from 'node:fs';

@@ -1,6 +1,6 @@
 /**
- * A process that this one asks and waits for, without promises, because a run is synchronous. `keeper.ts` watches over it in a
- * thread of its own.
+ * A process that this one asks and waits for, without promises, because a run is synchronous. `keeper.ts` watches over
+ * it in a thread of its own.
  */
 import { execFileSync } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, rmSync } from 'node:fs';
@@ -15,8 +15,8 @@ import { endGroup, type Ending, type KeeperData, SHARED } from './watchdog.ts';
 const KEEPER = packagePath('dist/runtimes/process/watchdog.js');
 
 /**
- * During a run, functions such as `process.nextTick` may be replaced by ones that throw. `outside` runs code without that. The
- * default changes nothing.
+ * During a run, functions such as `process.nextTick` may be replaced by ones that throw. `outside` runs code without
+ * that. The default changes nothing.
  */
 let outside = <T>(body: () => T): T => body();
 
@@ -63,8 +63,9 @@ class Subprocess {
   }
 
   /**
-   * Returns the answer of the process. `exchange` sends the question and receives the answer, or null if the process has closed its
-   * pipe. If there is no answer, or if `exchange` throws a `LibraryFailure`, the process is ended, and the error says why.
+   * Returns the answer of the process. `exchange` sends the question and receives the answer, or null if the process
+   * has closed its pipe. If there is no answer, or if `exchange` throws a `LibraryFailure`, the process is ended, and
+   * the error says why.
    */
   ask<T extends object | string>(exchange: () => T | null): T {
     const answer = this.during(exchange);

@@ -1,6 +1,7 @@
 /**
- * The code of a thread that starts a process and watches over it, while another thread waits for the answers of that process and
- * can do nothing else. It ends a process that takes too long for an answer or uses too much memory, and reports why it ended.
+ * The code of a thread that starts a process and watches over it, while another thread waits for the answers of that
+ * process and can do nothing else. It ends a process that takes too long for an answer or uses too much memory, and
+ * reports why it ended.
  */
 import { spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';

@@ -1,6 +1,6 @@
 /**
- * Synchronous messages between processes, over two pipes. A run is synchronous, so it can't wait for a promise. Each message is
- * its length in four bytes, and then its bytes.
+ * Synchronous messages between processes, over two pipes. A run is synchronous, so it can't wait for a promise. Each
+ * message is its length in four bytes, and then its bytes.
  */
 import { readSync, writeSync } from 'node:fs';
 import { LibraryFailure } from '../binary-interface/channel.ts';
@@ -39,8 +39,8 @@ export class Frames {
   }
 
   /**
-   * Returns null if the other side has closed its pipe. Throws a `LibraryFailure` if the message is too long, or if the other side has
-   * sent a failure. The bytes are valid until the next call.
+   * Returns null if the other side has closed its pipe. Throws a `LibraryFailure` if the message is too long, or if the
+   * other side has sent a failure. The bytes are valid until the next call.
    */
   receive(): { readonly bytes: Buffer; readonly length: number } | null {
     const header = this.fill(4);

@@ -1,6 +1,6 @@
 /**
- * Calls a library in a process of its own. This takes about ten times as long as a direct call, but a crash of the library
- * ends only that process. A new process starts with the next run.
+ * Calls a library in a process of its own. This takes about ten times as long as a direct call, but a crash of the
+ * library ends only that process. A new process starts with the next run.
  */
 import { packagePath } from '../../io/package-files.ts';
 import { type Answered, type Channel, LoadFailure } from '../binary-interface/channel.ts';
@@ -8,7 +8,9 @@ import { Frames } from './frames.ts';
 import { startSubprocess, type Subprocess } from '../process/subprocess.ts';
 
 const SERVER = packagePath('dist/runtimes/shared-library/library-server.js');
-/** The server talks over the descriptors 3 and 4, so that a library can print. What it prints counts as error output. */
+/**
+ * The server talks over the descriptors 3 and 4, so that a library can print. What it prints counts as error output.
+ */
 const SHELL = ['sh', '-c', 'exec "$@" 3<&0 4>&1 </dev/null >&2', 'sh'];
 
 interface Running {

@@ -1,7 +1,7 @@
 /**
- * Loads a shared library and calls it in this process: with Node's own interface for native code, or with the package koffi if
- * this version of Node.js has none. With koffi, calls into Go take about a hundred times as long on the main thread as on a
- * worker thread, because Go looks up the bounds of the stack each time.
+ * Loads a shared library and calls it in this process: with Node's own interface for native code, or with the package
+ * koffi if this version of Node.js has none. With koffi, calls into Go take about a hundred times as long on the main
+ * thread as on a worker thread, because Go looks up the bounds of the stack each time.
  */
 import { type Answered, type Channel, LoadFailure } from '../binary-interface/channel.ts';
 
@@ -21,7 +21,10 @@ export async function loadSharedLibrary(file: string): Promise<Channel> {
 
 function explanation(reason: string): string {
   if (reason.includes(SYMBOL)) return `it does not export the function ${SYMBOL}`;
-  return `${reason} (it must be built for ${process.platform} on ${process.arch}, and needs all libraries that it was linked with)`;
+  return (
+    `${reason} (it must be built for ${process.platform} on ${process.arch}, ` +
+    'and needs all libraries that it was linked with)'
+  );
 }
 
 class SharedLibrary implements Channel {

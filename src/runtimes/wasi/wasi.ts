@@ -1,7 +1,7 @@
 /**
- * The system functions for WebAssembly modules that were built for WASI (`wasi_snapshot_preview1`), as C and Rust compilers do. The
- * time is that of the simulated node, and random numbers depend only on its seed. There are no files, arguments and environment
- * variables, so all other functions fail.
+ * The system functions for WebAssembly modules that were built for WASI (`wasi_snapshot_preview1`), as C and Rust
+ * compilers do. The time is that of the simulated node, and random numbers depend only on its seed. There are no files,
+ * arguments and environment variables, so all other functions fail.
  */
 import { Stream } from '../../base/random.ts';
 import { LibraryFailure } from '../binary-interface/channel.ts';

@@ -17,8 +17,8 @@ export class WasmInstance {
   private answer: Area;
 
   /**
-   * `imports` are the names of the WASI functions that the module needs. Throws a `LoadFailure` if the module does not export what it
-   * should.
+   * `imports` are the names of the WASI functions that the module needs. Throws a `LoadFailure` if the module does not
+   * export what it should.
    */
   constructor(module: WebAssembly.Module, imports: readonly string[], seed: number) {
     this.system = new Wasi(seed, () => new DataView(this.memory.buffer));

@@ -1,6 +1,7 @@
 /**
- * Calls a library that was compiled to WebAssembly, in this process or in the page of a run. When no node is running, the next one
- * gets a new instance of the module. So nothing remains from earlier runs, and the module can't make runs differ.
+ * Calls a library that was compiled to WebAssembly, in this process or in the page of a run. When no node is running,
+ * the next one gets a new instance of the module. So nothing remains from earlier runs, and the module can't make runs
+ * differ.
  */
 import { present } from '../../base/assert.ts';
 import { type Answered, type Channel, LoadFailure } from '../binary-interface/channel.ts';
@@ -16,7 +17,10 @@ export function wasmChannel(module: WebAssembly.Module): Channel {
     : new WasmLibrary(module);
 }
 
-/** Throws a `LoadFailure` if this is no WebAssembly module. Browsers compile large modules only with `WebAssembly.compile`. */
+/**
+ * Throws a `LoadFailure` if this is no WebAssembly module. Browsers compile large modules only with
+ * `WebAssembly.compile`.
+ */
 export function compiled(bytes: Uint8Array): WebAssembly.Module {
   try {
     return new WebAssembly.Module(bytes);
@@ -34,8 +38,8 @@ export class WasmLibrary implements Channel {
   private readonly imports: readonly string[];
   private instance: WasmInstance | null = null;
   /**
-   * The numbers of the running nodes in requests, with those that the module sees. The latter start from 1 in each instance, because
-   * they could change the addresses of the module's memory.
+   * The numbers of the running nodes in requests, with those that the module sees. The latter start from 1 in each
+   * instance, because they could change the addresses of the module's memory.
    */
   private readonly nodes = new Map<number, number>();
   private started = 0;
@@ -48,7 +52,8 @@ export class WasmLibrary implements Channel {
     const unknown = imports.find((each) => each.module !== WASI || each.kind !== 'function');
     if (unknown === undefined) return;
     throw new LoadFailure(
-      `it imports the ${unknown.kind} ${unknown.module}.${unknown.name}, but only the functions of ${WASI} are available; link it with all libraries that it needs`,
+      `it imports the ${unknown.kind} ${unknown.module}.${unknown.name}, ` +
+        `but only the functions of ${WASI} are available; link it with all libraries that it needs`,
     );
   }
 

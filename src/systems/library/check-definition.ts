@@ -1,6 +1,6 @@
 /**
- * Checks what an adapter in JavaScript provides, where no compiler has done it: the definition of the library once, and each node
- * when it starts. Messages name the closest right word.
+ * Checks what an adapter in JavaScript provides, where no compiler has done it: the definition of the library once, and
+ * each node when it starts. Messages name the closest right word.
  */
 import { nearest, suggestion } from '../../system-interface/nearest.ts';
 import type { LibraryFeature, LibraryHost, LibraryNode, RaftLibrary } from './library.ts';
@@ -69,7 +69,8 @@ export function checkNode(node: unknown, features: readonly LibraryFeature[]): v
     const methods = membersOf(node).filter((name) => name !== method && typeof Reflect.get(node, name) === 'function');
     const [similar] = nearest(method, methods, 1);
     throw new ContractError(
-      `the node has no method \`${method}\`${reason}${similar === undefined ? '' : `, but \`${similar}\`; is it misspelt?`}`,
+      'the node has no method ' +
+        `\`${method}\`${reason}${similar === undefined ? '' : `, but \`${similar}\`; is it misspelt?`}`,
     );
   };
   for (const method of ['status', 'receive', 'propose'] as const) need(method);

@@ -1,4 +1,6 @@
-/** Which goals a library can reach. Campaigns report goals that were never reached, so impossible ones would mislead. */
+/**
+ * Which goals a library can reach. Campaigns report goals that were never reached, so impossible ones would mislead.
+ */
 import type { LibraryFeature, RaftLibrary } from './library.ts';
 import { hasMembership } from './settings.ts';
 
@@ -30,7 +32,10 @@ const NEEDS: { readonly [feature in LibraryFeature]?: readonly string[] } = {
   leases: ['read-by-lease', 'lease-expired-under-a-partition'],
 };
 
-/** They need the log to show configurations, sessions, stale reads, snapshots in chunks, or what a leader knows about its followers. */
+/**
+ * They need the log to show configurations, sessions, stale reads, snapshots in chunks, or what a leader knows about
+ * its followers.
+ */
 const IMPOSSIBLE: ReadonlySet<string> = new Set([
   'change-refused-before-a-commit-of-this-term',
   'change-refused-while-another-was-under-way',

@@ -1,9 +1,9 @@
 /**
- * The interface between a Raft library and this program. An adapter implements `RaftLibrary` with a few dozen lines; the
- * simulator then provides the network, disks, clocks, clients and a key-value store. Types only.
+ * The interface between a Raft library and this program. An adapter implements `RaftLibrary` with a few dozen lines;
+ * the simulator then provides the network, disks, clocks, clients and a key-value store. Types only.
  *
- * The library must be driven from outside: it receives one event at a time, and calls methods of its host to send, write
- * or apply something. It must not use clocks, random numbers or I/O of its own.
+ * The library must be driven from outside: it receives one event at a time, and calls methods of its host to send,
+ * write or apply something. It must not use clocks, random numbers or I/O of its own.
  */
 import type { Configuration } from '../../facts/contract.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
@@ -11,26 +11,28 @@ import type { Micros, NodeId } from '../../protocol.ts';
 export interface RaftLibrary<Body = unknown> {
   /** In kebab-case. Cases refer to the library by this name. */
   readonly name: string;
-  /** Starts a node, for the first time or after a crash. The same object serves all runs, so it must not keep a state. */
+  /**
+   * Starts a node, for the first time or after a crash. The same object serves all runs, so it must not keep a state.
+   */
   start(host: LibraryHost<Body>): LibraryNode<Body>;
   /** What the library can do beyond elections and replication. Each feature enables its own requests and checkers. */
   readonly features?: readonly LibraryFeature[];
   /**
-   * Whether equal events always give equal results. If not, for example because the library has threads or reads a clock, runs
-   * are judged and recorded, but can't be replayed or shrunk. Default: true.
+   * Whether equal events always give equal results. If not, for example because the library has threads or reads a
+   * clock, runs are judged and recorded, but can't be replayed or shrunk. Default: true.
    */
   readonly isRepeatable?: boolean;
   /** Settings that the library can't change, such as `{ preVote: false }`. */
   readonly fixed?: Partial<Pick<LibrarySettings, 'preVote' | 'checkQuorum'>>;
   /**
-   * The shortest election timeout that makes sense, for a library that waits for fixed times in some places. Networks and disks are
-   * as fast as with other libraries: a message takes up to 10 ms, and a sync up to 20 ms. Default: 0.
+   * The shortest election timeout that makes sense, for a library that waits for fixed times in some places. Networks
+   * and disks are as fast as with other libraries: a message takes up to 10 ms, and a sync up to 20 ms. Default: 0.
    */
   readonly shortestElectionTimeoutUs?: Micros;
   /**
-   * How soon there is a leader again after the last one has lost contact for a short time, as a number of election timeouts. It is
-   * checked with PreVote, and if the election timeout is at least four seconds, because an election takes next to no time then.
-   * Default: 0, which means so many that a correct cluster never needs them.
+   * How soon there is a leader again after the last one has lost contact for a short time, as a number of election
+   * timeouts. It is checked with PreVote, and if the election timeout is at least four seconds, because an election
+   * takes next to no time then. Default: 0, which means so many that a correct cluster never needs them.
    */
   readonly leaderWithinTimeouts?: number;
 }
@@ -85,13 +87,13 @@ export interface LibraryNode<Body = unknown> {
   /** `body` is what the other node passed to `host.send`. Do not change it. */
   receive(from: NodeId, body: Body): void;
   /**
-   * Adds an entry to the log of a leader. Only called while `status` says that the node leads. Returns false if the library
-   * refused it, so that it certainly has no effect.
+   * Adds an entry to the log of a leader. Only called while `status` says that the node leads. Returns false if the
+   * library refused it, so that it certainly has no effect.
    */
   propose(data: string): boolean | void;
   /**
-   * A client reads on this node, which need not be the leader. The library calls `host.confirmRead` with the same `id`. The
-   * host asks again with the same `id` if there is no answer for half an election timeout.
+   * A client reads on this node, which need not be the leader. The library calls `host.confirmRead` with the same `id`.
+   * The host asks again with the same `id` if there is no answer for half an election timeout.
    */
   read?(id: number): void;
   /** Starts an election now. Only called on voters. */
@@ -99,14 +101,14 @@ export interface LibraryNode<Body = unknown> {
   /** Hands the leadership over to another node. Only called on a leader. */
   transfer?(to: NodeId): void;
   /**
-   * Starts a change to these members, by one entry of the log or several. Called on a leader whose members differ from these, when
-   * no change is under way. Returns false if the library refused it. The change is complete when the node has called
-   * `host.useMembers` with these members.
+   * Starts a change to these members, by one entry of the log or several. Called on a leader whose members differ from
+   * these, when no change is under way. Returns false if the library refused it. The change is complete when the node
+   * has called `host.useMembers` with these members.
    */
   changeMembers?(members: LibraryMembers): boolean | void;
   /**
-   * The host has taken a snapshot, so the library can drop the log up to `snapshot.index`. It must write the snapshot first,
-   * and sends it to followers that need these entries.
+   * The host has taken a snapshot, so the library can drop the log up to `snapshot.index`. It must write the snapshot
+   * first, and sends it to followers that need these entries.
    */
   compact?(snapshot: LibrarySnapshot): void;
   /** The node has crashed, or the run is over. Release what the garbage collector does not know. */
@@ -114,8 +116,8 @@ export interface LibraryNode<Body = unknown> {
 }
 
 /**
- * `{ voters, oldVoters, learners }`, three lists in ascending order. `oldVoters` is null, except during joint consensus: then it
- * contains the previous voters, of whom a majority is needed too.
+ * `{ voters, oldVoters, learners }`, three lists in ascending order. `oldVoters` is null, except during joint
+ * consensus: then it contains the previous voters, of whom a majority is needed too.
  */
 export type LibraryMembers = Configuration;
 
@@ -134,7 +136,10 @@ export interface LibraryHost<Body = unknown> {
   readonly id: NodeId;
   /** The voters in ascending order. */
   readonly voters: readonly NodeId[];
-  /** The members in the snapshot on the disk, or the initial ones. Later changes are in `disk.entries`. This node may join later. */
+  /**
+   * The members in the snapshot on the disk, or the initial ones. Later changes are in `disk.entries`. This node may
+   * join later.
+   */
   readonly members: LibraryMembers;
   readonly settings: LibrarySettings;
   /** What the node had written before it crashed. */
@@ -143,12 +148,15 @@ export interface LibraryHost<Body = unknown> {
   now(): Micros;
   /** A random number from 0 up to, but not including, 1. */
   random(): number;
-  /** For random numbers outside of JavaScript: a seed of 32 bits. Null in shrunk runs: use `random`, which gives fixed numbers then. */
+  /**
+   * For random numbers outside of JavaScript: a seed of 32 bits. Null in shrunk runs: use `random`, which gives fixed
+   * numbers then.
+   */
   readonly seed: number | null;
 
   /**
-   * Sends a message. `about` tells checkers and reports what it means. `body` can be any value: the receiver gets the same object, not
-   * a copy. Equal runs must send equal values.
+   * Sends a message. `about` tells checkers and reports what it means. `body` can be any value: the receiver gets the
+   * same object, not a copy. Equal runs must send equal values.
    */
   send(to: NodeId, body: Body, about: MessageAbout): void;
   /**
@@ -161,15 +169,15 @@ export interface LibraryHost<Body = unknown> {
   /** Applies a committed entry. Entries come in order. Those without data of a client can be left out. */
   apply(index: number, data: string | null): void;
   /**
-   * The node uses these members from now on. `index` is that of their entry in the log, or 0 for the initial ones. Libraries differ:
-   * some use members as soon as they have the entry, others when they apply it. The first kind must also call this when a node starts
-   * with such an entry on its disk, and when an entry is removed so that earlier members are valid again. Not needed for members
-   * from a snapshot.
+   * The node uses these members from now on. `index` is that of their entry in the log, or 0 for the initial ones.
+   * Libraries differ: some use members as soon as they have the entry, others when they apply it. The first kind must
+   * also call this when a node starts with such an entry on its disk, and when an entry is removed so that earlier
+   * members are valid again. Not needed for members from a snapshot.
    */
   useMembers(index: number, members: LibraryMembers): void;
   /**
-   * The read can be answered when this node has applied `index`. `id` is that of `LibraryNode.read` on this node. A late or repeated
-   * confirmation has no effect.
+   * The read can be answered when this node has applied `index`. `id` is that of `LibraryNode.read` on this node. A
+   * late or repeated confirmation has no effect.
    */
   confirmRead(id: number, index: number): void;
   /** Calls `LibraryNode.wake` when `now` reaches this time. A later call replaces an earlier one. */
@@ -187,7 +195,9 @@ export interface MessageAbout {
   readonly lastEntryTerm?: number;
   /** Of `requestVoteReply` and `requestPreVoteReply`: whether the node votes for the receiver. */
   readonly granted?: boolean;
-  /** Of `appendEntriesReply` and `installSnapshotReply`: the node has the leader's log up to here. Absent: it rejects. */
+  /**
+   * Of `appendEntriesReply` and `installSnapshotReply`: the node has the leader's log up to here. Absent: it rejects.
+   */
   readonly matchIndex?: number;
   /** Of `installSnapshot`. */
   readonly snapshot?: { readonly index: number; readonly term: number };
@@ -237,8 +247,8 @@ export type LibraryRecord =
   /** Replaces the log up to `index`. Later entries remain if the log has this entry. */
   | ({ readonly type: 'snapshot' } & LibrarySnapshot)
   /**
-   * A text that the library keeps under a name of its own. It replaces the previous one with this key. Checkers do not look at it, so
-   * write a `state` too, together with the last value of a new term or vote.
+   * A text that the library keeps under a name of its own. It replaces the previous one with this key. Checkers do not
+   * look at it, so write a `state` too, together with the last value of a new term or vote.
    */
   | { readonly type: 'value'; readonly key: string; readonly value: string };
 

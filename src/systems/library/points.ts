@@ -1,4 +1,7 @@
-/** The moments at which a fault can be triggered. They have the names of Raft's, so that its attacks apply to every library. */
+/**
+ * The moments at which a fault can be triggered. They have the names of Raft's, so that its attacks apply to every
+ * library.
+ */
 import type { Point } from '../../kernel/triggers.ts';
 import type { Effect } from '../../protocol.ts';
 import type { raftPoints } from '../raft/points.ts';

@@ -1,6 +1,6 @@
 /**
- * The settings of Raft as a library uses them, which counts in ticks. A follower waits between one and two election timeouts,
- * as in most libraries.
+ * The settings of Raft as a library uses them, which counts in ticks. A follower waits between one and two election
+ * timeouts, as in most libraries.
  */
 import type { Timing } from '../../facts/inspect.ts';
 import type { RaftSettings } from '../../consensus/log/settings.ts';

@@ -1,6 +1,6 @@
 /**
- * The types of a Raft library as a system under test. Messages and records have the names of the paper, so that reports,
- * attacks and checkers treat all libraries alike.
+ * The types of a Raft library as a system under test. Messages and records have the names of the paper, so that
+ * reports, attacks and checkers treat all libraries alike.
  */
 import type { Configuration, NodeState } from '../../facts/contract.ts';
 import type { Effect, NodeEvent, NodeId } from '../../protocol.ts';

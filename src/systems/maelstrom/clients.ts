@@ -1,9 +1,9 @@
 /**
  * What clients request, as a workload of the simulator.
  *
- * A node that completes no write would pass every model. But faults or a short run can also explain why no write has succeeded. So in
- * such a run, the last requests include writes, which must succeed. Other runs have none, because a write could make nodes send what
- * they have failed to send before.
+ * A node that completes no write would pass every model. But faults or a short run can also explain why no write has
+ * succeeded. So in such a run, the last requests include writes, which must succeed. Other runs have none, because a
+ * write could make nodes send what they have failed to send before.
  */
 import type { ClientScript, Workload } from '../../kernel/workload.ts';
 import type { Parsed } from '../../system-interface/system.ts';
@@ -27,7 +27,8 @@ export function maelstromWorkload(input: unknown, settings?: MaelstromSettings):
     ok: true,
     value: {
       client: (number) => scriptOf(number, client(number, mix.value), successes),
-      // The simulator reads this after the heal. The list must not become shorter if a write of a client succeeds after that.
+      // The simulator reads this after the heal. The list must not become shorter if a write of a client succeeds after
+      // that.
       get probes() {
         needsWrites ||= finalWrites.some((write) => successes.hasNeverSucceeded(typeIn(write)));
         return needsWrites ? probesWithWrites : probes;

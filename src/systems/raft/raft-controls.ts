@@ -25,7 +25,8 @@ export const raftControls: readonly Control<Raft>[] = [
   ...silent,
   caught(
     'lying-disks',
-    'A disk reports a write as durable although it is not. The next crash loses data that the node has already promised to keep.',
+    'A disk reports a write as durable although it is not. ' +
+      'The next crash loses data that the node has already promised to keep.',
     STABLE_STORAGE,
     'lying-sync',
   ),

@@ -1,4 +1,5 @@
-// A campaign is a fold of outcomes in the order of their seeds: counts, groups, goals, and a digest that shards agree on.
+// A campaign is a fold of outcomes in the order of their seeds: counts, groups, goals, and a digest that shards agree
+// on.
 
 import { describe, expect, test } from 'vitest';
 import { CampaignDigest } from '../../../src/campaign/results/digest.ts';

@@ -1,5 +1,5 @@
-// `--set`: values that are the same in every run. What is drawn adapts to them, every way to run or repeat a campaign keeps them, and what
-// cannot work is refused before the first run.
+// `--set`: values that are the same in every run. What is drawn adapts to them, every way to run or repeat a campaign
+// keeps them, and what cannot work is refused before the first run.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

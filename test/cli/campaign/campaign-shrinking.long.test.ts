@@ -1,4 +1,5 @@
-// `campaign`: each new signature is shrunk once, whatever the number of workers; and it goes on past bugs that are known.
+// `campaign`: each new signature is shrunk once, whatever the number of workers; and it goes on past bugs that are
+// known.
 
 import { cpSync, readFileSync, watch, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
-// `whitewater campaign`: what it prints and saves. campaign.long.test.ts has the tests with many seeds, on several workers, and with Ctrl-C.
+// `whitewater campaign`: what it prints and saves. campaign.long.test.ts has the tests with many seeds, on several
+// workers, and with Ctrl-C.
 
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';

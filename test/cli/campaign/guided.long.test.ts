@@ -1,4 +1,5 @@
-// `campaign --guided`: the same search on any number of workers, whose findings are cases; and what campaigns tell of coverage.
+// `campaign --guided`: the same search on any number of workers, whose findings are cases; and what campaigns tell of
+// coverage.
 
 import { describe, expect, test, vi } from 'vitest';
 import { caseNames, firstFound, folder, printed, timeless, whitewater } from '../program.ts';

@@ -1,4 +1,5 @@
-// `campaign --queue` and `worker` with one worker, and with a Redis that can't be used. queue.long.test.ts kills and restarts them.
+// `campaign --queue` and `worker` with one worker, and with a Redis that can't be used. queue.long.test.ts kills and
+// restarts them.
 
 import { spawn } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

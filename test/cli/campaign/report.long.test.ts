@@ -1,4 +1,5 @@
-// `report` of a table of mutants, records with several workers, and `--reporter`: what runs more seeds than report.test.ts.
+// `report` of a table of mutants, records with several workers, and `--reporter`: what runs more seeds than
+// report.test.ts.
 
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';

@@ -1,4 +1,5 @@
-// `report` and `campaign --html`: the pages that they make, and how they refuse bad input. report.long.test.ts has the slower tests.
+// `report` and `campaign --html`: the pages that they make, and how they refuse bad input. report.long.test.ts has the
+// slower tests.
 
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

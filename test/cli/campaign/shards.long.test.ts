@@ -1,4 +1,5 @@
-// More ways to split a campaign: shards that find cases of the same name, that stop early, and campaigns that follow each other.
+// More ways to split a campaign: shards that find cases of the same name, that stop early, and campaigns that follow
+// each other.
 
 import { expect, test } from 'vitest';
 import { folder } from '../../support/folder.ts';

@@ -1,4 +1,5 @@
-// Shards merge to the campaign that a single run of all seeds would have been. `merge` refuses stores that do not fit together.
+// Shards merge to the campaign that a single run of all seeds would have been. `merge` refuses stores that do not fit
+// together.
 
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
@@ -72,7 +73,8 @@ describe('a campaign in three shards', () => {
     cpSync(second, copy, { recursive: true });
     await refused(
       new RegExp(
-        `shard 2/3, campaign 1 in \\S+ and shard 2/3, campaign 1 in \\S+ overlap: both ran seed ${FROM + 10}; name each shard once`,
+        `shard 2/3, campaign 1 in \\S+ and shard 2/3, campaign 1 in \\S+ overlap: ` +
+          `both ran seed ${FROM + 10}; name each shard once`,
       ),
       second,
       copy,

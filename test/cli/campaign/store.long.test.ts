@@ -1,4 +1,5 @@
-// Campaigns that are killed at many points, write to one store at once, or lose it. `npm test` has one short test of each kind in store.test.ts.
+// Campaigns that are killed at many points, write to one store at once, or lose it. `npm test` has one short test of
+// each kind in store.test.ts.
 
 import { execFile, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -92,7 +93,8 @@ describe('--continue', () => {
   test('starts a new campaign if the program failed on all seeds of the old one', async () => {
     const [out, system] = [folder(), join(folder(), 'mine.mjs')];
     const broken =
-      `import { registerSystem } from '${join(root, 'dist/systems/register/system.js')}';\nexport const system = { ...registerSystem, name: 'mine', swarm: {\n` +
+      `import { registerSystem } from '${join(root, 'dist/systems/register/system.js')}';\n` +
+      `export const system = { ...registerSystem, name: 'mine', swarm: {\n` +
       '  ...registerSystem.swarm, settings: () => { throw new Error("not yet"); } } };';
     const args = ['campaign', '--system', system, '--seeds', '80', '--continue', '--json', '--out', out];
     writeFileSync(system, broken);

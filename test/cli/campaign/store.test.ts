@@ -1,4 +1,5 @@
-// The store: a campaign that is killed continues to the same result, and a store that cannot be used is refused with the reason.
+// The store: a campaign that is killed continues to the same result, and a store that cannot be used is refused with
+// the reason.
 
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';

@@ -55,7 +55,8 @@ describe('check-history', () => {
       '        1  3, 4   read a -> null          |---|',
     ]);
     expect(words(stdout)).toContain(
-      'These 2 operations on key "a" have no order that the level linearizable allows, whichever of the other operations took effect',
+      'These 2 operations on key "a" have no order that the level linearizable allows, ' +
+        'whichever of the other operations took effect',
     );
     const { histories } = await whitewater('check-history', file, '--json');
     expect(histories).toMatchObject([

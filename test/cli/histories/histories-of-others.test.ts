@@ -1,4 +1,5 @@
-// `check-history` on files as other tools write them: each is read without a flag, and a violation comes with its likely cause.
+// `check-history` on files as other tools write them: each is read without a flag, and a violation comes with its
+// likely cause.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -64,17 +65,20 @@ describe('the cause of a violation', () => {
     const { code, text } = await judged('h.edn', edn(['write', '7', '7'], ['read', 'nil', '"7"']));
     expect(code).toBe(1);
     expect(text).toContain(
-      'Nobody wrote "7" (read on line 4). The number 7 was written (line 1), but the text "7" was read: the recording mixes types.',
+      'Nobody wrote "7" (read on line 4). The number 7 was written (line 1), but the text "7" was read: ' +
+        'the recording mixes types.',
     );
   });
 
   test('can be a store that was not empty, which --initial any accepts', async () => {
     const history =
-      '{"client":0,"op":"get","key":"a","value":4,"start":1,"end":2}\n{"client":0,"op":"get","key":"b","value":5,"start":3,"end":4}\n';
+      '{"client":0,"op":"get","key":"a","value":4,"start":1,"end":2}\n' +
+      '{"client":0,"op":"get","key":"b","value":5,"start":3,"end":4}\n';
     const { code, text } = await judged('h.jsonl', history);
     expect(code).toBe(1);
     expect(text).toContain(
-      'Nobody wrote 4 to key "a" (read on line 1) or 5 to key "b" (read on line 2). Perhaps the store was not empty at the start',
+      'Nobody wrote 4 to key "a" (read on line 1) or 5 to key "b" (read on line 2). ' +
+        'Perhaps the store was not empty at the start',
     );
     expect((await judged('h.jsonl', history, '--initial', 'any')).code).toBe(0);
     expect((await judged('h.jsonl', history, '--initial', '{"a":4,"b":5}')).code).toBe(0);
@@ -166,7 +170,8 @@ test('joined files are noticed by their times', async () => {
 
 test('the operations that a log repeats in its report do not count', async () => {
   const log =
-    'INFO  jepsen.util - 0 :invoke :read nil\nINFO  jepsen.util - 0 :ok :read 7\nLinearizable prefix was:\n0 :invoke :read 7\n';
+    'INFO  jepsen.util - 0 :invoke :read nil\nINFO  jepsen.util - 0 :ok :read 7\n' +
+    'Linearizable prefix was:\n0 :invoke :read 7\n';
   expect((await judged('jepsen.log', log)).text).toContain('1 operation,');
   const mixed = '0 :invoke :write 1\n0 :ok :write 1\n{"process":0,"type":"invoke","f":"read"}\n';
   expect(await judged('history.txt', mixed)).toMatchObject({

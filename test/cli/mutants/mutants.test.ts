@@ -1,4 +1,5 @@
-// `whitewater mutants`: its results, exit codes and refusals. mutants.long.test.ts runs all mutants, and resumes an interrupted search.
+// `whitewater mutants`: its results, exit codes and refusals. mutants.long.test.ts runs all mutants, and resumes an
+// interrupted search.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -3,7 +3,8 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-// It works in the folder in which it was loaded, and so must be loaded before a test changes that folder and removes it.
+// It works in the folder in which it was loaded, and so must be loaded before a test changes that folder and removes
+// it.
 import 'esbuild';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { z } from 'zod';

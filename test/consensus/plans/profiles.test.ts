@@ -1,4 +1,5 @@
-// Profiles: each is told of in the documents, draws Plans of its kind, and those of the correct Raft keep to what Raft stands.
+// Profiles: each is told of in the documents, draws Plans of its kind, and those of the correct Raft keep to what Raft
+// stands.
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';

@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { hasRisen, wilson } from '../../../src/debug/bisect/interval.ts';
 
 describe('Wilson’s interval', () => {
-  // Known values: Newcombe, "Two-sided confidence intervals for the single proportion", Statistics in Medicine 17 (1998), table I, method 3.
+  // Known values: Newcombe, "Two-sided confidence intervals for the single proportion", Statistics in Medicine 17
+  // (1998), table I, method 3.
   test.each([
     [81, 263, 0.2553, 0.3662],
     [15, 148, 0.0624, 0.1605],

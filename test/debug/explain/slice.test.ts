@@ -1,4 +1,5 @@
-// The causal slice, on runs that are written down by hand: what counts as a cause, what does not, and what a bound keeps.
+// The causal slice, on runs that are written down by hand: what counts as a cause, what does not, and what a bound
+// keeps.
 
 import { describe, expect, test } from 'vitest';
 import { CutWatch } from '../../../src/debug/explain/cut-watch.ts';

@@ -1,5 +1,5 @@
-// What a script needs to say all that a Case can: decisions, triggers, a world that is more than calm, faults that last,
-// messages by name, and the recovery after the heal. Each is recorded in a Case that is the same run.
+// What a script needs to say all that a Case can: decisions, triggers, a world that is more than calm, faults that
+// last, messages by name, and the recovery after the heal. Each is recorded in a Case that is the same run.
 
 import { describe, expect, test } from 'vitest';
 import type { Cluster } from '../../../src/debug/scenario/cluster.ts';

@@ -3,7 +3,9 @@ import { ChangesTakeEffect } from '../../../src/facts/checkers/changes-take-effe
 import type { Wanted } from '../../../src/facts/views.ts';
 import { asks, History } from '../../support/history.ts';
 
-/** Node 1 leads, and acknowledges a request at index 1. There, node 4 became a learner; a later entry removes it again. */
+/**
+ * Node 1 leads, and acknowledges a request at index 1. There, node 4 became a learner; a later entry removes it again.
+ */
 function acknowledged(wanted: Wanted | null): History {
   const history = new History([ChangesTakeEffect]);
   const leader = history.node(1);

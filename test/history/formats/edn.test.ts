@@ -83,7 +83,8 @@ describe('edn', () => {
   test('an info leaves the call open, and its process may go on', () => {
     expect(
       edn(
-        '{:process 1 :type :invoke :f :cas :value [1 2]}{:process 1 :type :info :f :cas :value :timed-out}\n{:process 1 :type :invoke :f :read}',
+        '{:process 1 :type :invoke :f :cas :value [1 2]}{:process 1 :type :info :f :cas :value :timed-out}\n' +
+          '{:process 1 :type :invoke :f :read}',
       ),
     ).toEqual(['1: cas 1 to 2 (1-)', '1: read (2-)']);
   });
@@ -129,7 +130,8 @@ describe('edn-lines', () => {
   test('nil is what a read saw', () => {
     expect(
       lines(
-        '{:process 1, :type :invoke, :f :get, :key "0"}\n{:process 1, :type :ok, :f :get, :key "0", :value nil}\n{:process 1, :type :invoke, :f :delete, :key "0"}',
+        '{:process 1, :type :invoke, :f :get, :key "0"}\n{:process 1, :type :ok, :f :get, :key "0", :value nil}\n' +
+          '{:process 1, :type :invoke, :f :delete, :key "0"}',
       ),
     ).toEqual(['1: read 0 -> null (1-2)', '1: delete 0 (3-)']);
   });

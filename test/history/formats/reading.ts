@@ -1,4 +1,5 @@
-// What the tests of the formats share: a history that must be readable, in words; or what is wrong with one that is not.
+// What the tests of the formats share: a history that must be readable, in words; or what is wrong with one that is
+// not.
 
 import type { FormatName } from '../../../src/history/formats/format-names.ts';
 import { parseHistory } from '../../../src/history/formats/formats.ts';

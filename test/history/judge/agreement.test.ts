@@ -1,5 +1,5 @@
-// The judge agrees with one that tries every order, on all levels and models, open operations included; the order that it
-// finds is legal; and its counterexamples are what they claim to be.
+// The judge agrees with one that tries every order, on all levels and models, open operations included; the order that
+// it finds is legal; and its counterexamples are what they claim to be.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -118,8 +118,8 @@ describe('a counterexample', () => {
 });
 
 /**
- * With the benefit of the doubt for these operations: what they did may have been done or not, in real time, or else at any
- * later time.
+ * With the benefit of the doubt for these operations: what they did may have been done or not, in real time, or else at
+ * any later time.
  */
 function doubted(numbers: readonly number[], history: ValueHistory, level: Level): ValueHistory {
   const isChange = (number: number): boolean => {

@@ -1,6 +1,6 @@
 /**
- * The levels: by hand, histories that tell each from its neighbours; by the thousand, that the constraints of a level mean
- * what its definition says.
+ * The levels: by hand, histories that tell each from its neighbours; by the thousand, that the constraints of a level
+ * mean what its definition says.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

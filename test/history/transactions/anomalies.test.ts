@@ -6,7 +6,10 @@ import { transactionHistory, transactionType } from '../../../src/history/format
 import { judgeTransactions } from '../../../src/history/transactions/transaction-judge.ts';
 import type { TransactionLevel } from '../../../src/history/transactions/transaction-levels.ts';
 
-/** Transactions that all overlap, each in a process of its own unless `processes` says otherwise. `!` marks a failed one, `?` one without a result. */
+/**
+ * Transactions that all overlap, each in a process of its own unless `processes` says otherwise. `!` marks a failed
+ * one, `?` one without a result.
+ */
 function judged(
   transactions: readonly string[],
   processes: readonly number[] = [],

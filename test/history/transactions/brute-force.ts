@@ -1,5 +1,6 @@
-// Judges tiny histories of transactions straight from the definitions, by trying everything: which open transactions happened, all orders of
-// them, and all orders of the writes to each key. It shares no code with the judge that it checks.
+// Judges tiny histories of transactions straight from the definitions, by trying everything: which open transactions
+// happened, all orders of them, and all orders of the writes to each key. It shares no code with the judge that it
+// checks.
 
 import { at } from '../../../src/base/assert.ts';
 import type { Token, Transaction, TransactionHistory } from '../../../src/history/transactions/transaction.ts';
@@ -204,7 +205,10 @@ function isAllowed(
   return !happened.some((start) => walk(start, start, [start], 0));
 }
 
-/** The writes to each key are in an order that agrees with what each transaction had seen, and so are all transactions together. */
+/**
+ * The writes to each key are in an order that agrees with what each transaction had seen, and so are all transactions
+ * together.
+ */
 function isCausal(
   edges: readonly Edge[],
   happened: readonly number[],

@@ -1,4 +1,5 @@
-// Tiny histories of transactions on a store with little isolation: each step may see a snapshot or the newest state, so that every anomaly occurs.
+// Tiny histories of transactions on a store with little isolation: each step may see a snapshot or the newest state, so
+// that every anomaly occurs.
 
 import { fc } from '@fast-check/vitest';
 import { at } from '../../../src/base/assert.ts';

@@ -5,7 +5,10 @@ import { parseRecording } from '../../../src/history/formats/formats.ts';
 import { DEFAULT_BOUNDS } from '../../../src/history/judge/judge.ts';
 import { judgeRecording, type JudgeRequest } from '../../../src/history/verdicts/judge-recording.ts';
 
-/** Operations one after another, as `name asked -> told`. Without an arrow there is no result; `!` instead of it means that it failed. */
+/**
+ * Operations one after another, as `name asked -> told`. Without an arrow there is no result; `!` instead of it means
+ * that it failed.
+ */
 function verdictOn(
   model: JudgeRequest['model'],
   operations: readonly string[],
@@ -76,7 +79,8 @@ const rows: readonly Row[] = [
     'a set of keys',
     'set',
     ['add [:a 1] ->', 'add [:b 2] ->', 'read [:a nil] -> [:a [1]]', 'read [:b nil] -> [:b []]'],
-    'violation; lost: the last read lacks the acknowledged element 2; The values have the form [key value], so each of the 2 keys is judged by itself.',
+    'violation; lost: the last read lacks the acknowledged element 2; ' +
+      'The values have the form [key value], so each of the 2 keys is judged by itself.',
   ],
   [
     'a set whose read is answered without the key',
@@ -297,7 +301,8 @@ const rows: readonly Row[] = [
       'poll [[:poll]] -> [[:poll {1 [[0 7] [1 8] [2 9]]}]]',
       'poll [[:poll]] -> [[:poll {1 [[0 7] [2 9]]}]]',
     ],
-    'violation; poll skip: one poll of key 1 returned 7 (offset 0) and then 9 (offset 2), without the value 8 (offset 1)',
+    'violation; poll skip: ' +
+      'one poll of key 1 returned 7 (offset 0) and then 9 (offset 2), without the value 8 (offset 1)',
   ],
   ['logs that nobody read', 'kafka', ['send [[:send 1 7]] -> [[:send 1 [0 7]]]'], 'unknown; no message was polled'],
   [
@@ -350,17 +355,20 @@ describe('the successive operations of a client of a log', () => {
 
   test('must not go back', () => {
     expect(verdict(['poll', polled8], ['poll', polled8])).toBe(
-      'violation; nonmonotonic poll: successive polls of one client for key 1 returned 8 (offset 1) and then 8 (offset 1)',
+      'violation; nonmonotonic poll: ' +
+        'successive polls of one client for key 1 returned 8 (offset 1) and then 8 (offset 1)',
     );
     const sends = ['[[:send 1 [5 "a"]]]', '[[:send 1 [4 "b"]]]'].map((told) => ['send', told] as const);
     expect(verdict(...sends)).toBe(
-      'violation; nonmonotonic send: successive sends of one client for key 1 returned "a" (offset 5) and then "b" (offset 4)',
+      'violation; nonmonotonic send: ' +
+        'successive sends of one client for key 1 returned "a" (offset 5) and then "b" (offset 4)',
     );
   });
 
   test('must not skip a message', () => {
     expect(verdict(['poll', polled7], ['poll', polled9])).toBe(
-      'violation; poll skip: successive polls of one client for key 1 returned 7 (offset 0) and then 9 (offset 2), without the value 8 (offset 1)',
+      'violation; poll skip: successive polls of one client for key 1 returned 7 (offset 0) ' +
+        'and then 9 (offset 2), without the value 8 (offset 1)',
     );
   });
 });

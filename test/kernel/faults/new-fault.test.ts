@@ -1,4 +1,5 @@
-// A new type of fault is one object and one entry in a list: that is enough to parse, run, describe, script and draw it.
+// A new type of fault is one object and one entry in a list: that is enough to parse, run, describe, script and draw
+// it.
 
 import { expect, test } from 'vitest';
 import { Stream } from '../../../src/base/random.ts';

@@ -83,7 +83,8 @@ describe('the sentence', () => {
   test('names both ends of a jump that is not pinned, and how to look closer', () => {
     const text = textOf({ jump: { ...JUMP, afterEvent: 0, text: '40 events' } });
     expect(text).toContain(
-      'The violation became likely (from 4 % to 71 %) between events 0 and 2,113, 0.0 ms to 211.3 ms. In between: 40 events.',
+      'The violation became likely (from 4 % to 71 %) between events 0 and 2,113, 0.0 ms to 211.3 ms. ' +
+        'In between: 40 events.',
     );
     expect(text).toContain('To find the exact event: bisect x --runs 400');
     expect(textOf()).not.toContain('To find the exact event');
@@ -96,7 +97,8 @@ describe('the sentence', () => {
       inevitableFrom: { event: 0, virtualMs: 0 },
     });
     expect(text).toContain(
-      'The violation was inevitable from the start: with new random decisions from the first event on, it still occurs in 100 of 100 runs.',
+      'The violation was inevitable from the start: ' +
+        'with new random decisions from the first event on, it still occurs in 100 of 100 runs.',
     );
     expect(text).toContain('for --checker: replay x --stop-at end');
   });

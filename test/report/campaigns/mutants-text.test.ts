@@ -143,7 +143,8 @@ describe('as a document', () => {
   test('has a row for each mutant, with what it does and where the paper says otherwise', () => {
     expect(markdown).toContain('1 of 2 mutants found in every trial. 1 of 2 controls behave as expected. 1,234 seeds');
     expect(markdown).toContain(
-      '| `found-bug`: A node does what it must not \\| ever. *Raft §5* | easy | default | 1 (1 to ?) | 9 (4 to 30) | 30 |',
+      '| `found-bug`: A node does what it must not \\| ever. ' +
+        '*Raft §5* | easy | default | 1 (1 to ?) | 9 (4 to 30) | 30 |',
     );
     expect(markdown).toContain('**in 1 of 3 trials**');
     expect(markdown).toContain('unreachable: it needs drift');

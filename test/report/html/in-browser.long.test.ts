@@ -1,5 +1,5 @@
-// The pages of a campaign in a real browser: nothing is loaded or complained of, links lead to runs, and names that are markup
-// do nothing. Screenshots are kept in reports/screenshots/.
+// The pages of a campaign in a real browser: nothing is loaded or complained of, links lead to runs, and names that are
+// markup do nothing. Screenshots are kept in reports/screenshots/.
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -57,7 +57,8 @@ describe('a page', () => {
 
   test('refers to nothing outside, and forbids the browser to load anything', () => {
     expect(page).toContain(
-      `content="default-src &#39;none&#39;; script-src &#39;${COPY_SCRIPT_HASH}&#39;; style-src &#39;unsafe-inline&#39;; img-src data:;`,
+      `content="default-src &#39;none&#39;; script-src &#39;${COPY_SCRIPT_HASH}&#39;; ` +
+        'style-src &#39;unsafe-inline&#39;; img-src data:;',
     );
     expect(page).not.toMatch(/(src|href)="(?!data:)|url\(|@import|<script[^>]|https?:/);
   });

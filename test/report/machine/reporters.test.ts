@@ -64,7 +64,10 @@ function parsed(
   return JSON.parse(stdout) as ReturnType<typeof parsed>;
 }
 
-/** What XML cannot contain is replaced; in the details of a test it is escaped, and what would end a section is kept apart. */
+/**
+ * What XML cannot contain is replaced; in the details of a test it is escaped, and what would end a section is kept
+ * apart.
+ */
 const fit = (text: string): string => text.replaceAll('\0', '\u{fffd}').replaceAll('\u{1b}', '\u{fffd}');
 const shown = (text: string): string => printable(text).replaceAll(']]>', ']] >');
 

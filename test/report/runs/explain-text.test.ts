@@ -1,4 +1,5 @@
-// The text of an explanation: that it reads in order, names reasons only where they are not plain, and ends with the harm.
+// The text of an explanation: that it reads in order, names reasons only where they are not plain, and ends with the
+// harm.
 
 import { describe, expect, test } from 'vitest';
 import type { ExplainResult, StoryStep } from '../../../src/debug/explain/explain-result.ts';

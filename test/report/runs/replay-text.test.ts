@@ -1,4 +1,5 @@
-// The text of a replay: which moments it offers to look at, and that no text of a user's system starts a line of its own.
+// The text of a replay: which moments it offers to look at, and that no text of a user's system starts a line of its
+// own.
 
 import { describe, expect, test } from 'vitest';
 import type { Violation } from '../../../src/facts/checker.ts';

@@ -1,4 +1,5 @@
-// Cases as scripts: whatever a scenario records, and whatever is drawn for an otherwise fault-free run, is the same run as a script.
+// Cases as scripts: whatever a scenario records, and whatever is drawn for an otherwise fault-free run, is the same run
+// as a script.
 
 import { describe, expect, test } from 'vitest';
 import { scenarioSource } from '../../../src/report/source/scenario-source.ts';

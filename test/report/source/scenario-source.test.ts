@@ -1,4 +1,5 @@
-// A case as a script: it is the same run, and what a script cannot express is refused. The long tests write out many more cases.
+// A case as a script: it is the same run, and what a script cannot express is refused. The long tests write out many
+// more cases.
 
 import { describe, expect, test } from 'vitest';
 import { put } from '../../../src/debug/scenario/commands.ts';

@@ -1,4 +1,5 @@
-// Other programs change the order of members in a JSON file. The order is restored when the Case is read, because the digest depends on it.
+// Other programs change the order of members in a JSON file. The order is restored when the Case is read, because the
+// digest depends on it.
 
 import { expect, test } from 'vitest';
 import { formatCase, parseCase } from '../../../src/run/cases/case.ts';

@@ -1,4 +1,5 @@
-// A Case comes back from its text as it was; what is not a Case is refused, with where and what and what would be right.
+// A Case comes back from its text as it was; what is not a Case is refused, with where and what and what would be
+// right.
 
 import { describe, expect, test } from 'vitest';
 import type { z } from 'zod';

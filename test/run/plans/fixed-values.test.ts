@@ -1,4 +1,5 @@
-// Plans with fixed values: what is drawn adapts, so that every seed gives a valid Plan with these values in it, and nothing else decides which.
+// Plans with fixed values: what is drawn adapts, so that every seed gives a valid Plan with these values in it, and
+// nothing else decides which.
 
 import { describe, expect, test } from 'vitest';
 import { at } from '../../../src/base/assert.ts';

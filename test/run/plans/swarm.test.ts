@@ -1,5 +1,6 @@
-// What a system may ask of the swarm: nodes that stand by, an operator, settings and a mix that know of them; and what it may
-// refuse of a Plan as a whole. A register with an operator is the example: it writes like a client, and ends by retiring a node.
+// What a system may ask of the swarm: nodes that stand by, an operator, settings and a mix that know of them; and what
+// it may refuse of a Plan as a whole. A register with an operator is the example: it writes like a client, and ends by
+// retiring a node.
 
 import { describe, expect, test } from 'vitest';
 import { at } from '../../../src/base/assert.ts';

@@ -1,4 +1,5 @@
-// What each kind of fault is drawn as: series that belong together, within the chaos, each kind from a stream of its own.
+// What each kind of fault is drawn as: series that belong together, within the chaos, each kind from a stream of its
+// own.
 
 import { describe, expect, test } from 'vitest';
 import { Stream } from '../../../src/base/random.ts';

@@ -35,11 +35,17 @@ it('`process.exit` ends a process at once, also in functions that handle errors'
 });
 
 const FAILURES = {
-  'an exception': `function broken() { throw new Error('oops'); }\nsetTimeout(() => console.log('too late'), 5);\nbroken();`,
-  'an exception of a timer': `setTimeout(() => console.log('too late'), 5);\nsetTimeout(() => {\n throw new Error('oops'); }, 1);`,
-  'a rejected promise': `setTimeout(() => console.log('too late'), 5);\nawait null;\nPromise.reject(new Error('oops'));`,
-  'an async function that nobody awaits': `setTimeout(() => console.log('too late'), 5);\n(async () => { await null; await 1;\n throw new Error('oops'); })();`,
-  'an exception at the top level after `await`': `setTimeout(() => console.log('too late'), 5);\nawait null;\nthrow new Error('oops');`,
+  'an exception':
+    `function broken() { throw new Error('oops'); }\n` + `setTimeout(() => console.log('too late'), 5);\nbroken();`,
+  'an exception of a timer':
+    `setTimeout(() => console.log('too late'), 5);\n` + `setTimeout(() => {\n throw new Error('oops'); }, 1);`,
+  'a rejected promise':
+    `setTimeout(() => console.log('too late'), 5);\nawait null;\n` + `Promise.reject(new Error('oops'));`,
+  'an async function that nobody awaits':
+    `setTimeout(() => console.log('too late'), 5);\n` +
+    `(async () => { await null; await 1;\n throw new Error('oops'); })();`,
+  'an exception at the top level after `await`':
+    `setTimeout(() => console.log('too late'), 5);\n` + `await null;\nthrow new Error('oops');`,
 };
 
 for (const [name, source] of Object.entries(FAILURES)) {

@@ -36,7 +36,8 @@ it('a program knows its own path, and whether it is the main program', async () 
   expect(
     await output({
       'node.cjs':
-        'const other = require("./lib/other.cjs"); console.log(__filename, __dirname, require.main === module, process.argv[1], other);',
+        'const other = require("./lib/other.cjs"); ' +
+        'console.log(__filename, __dirname, require.main === module, process.argv[1], other);',
       'lib/other.cjs': 'module.exports = [require.main === module, __filename];',
     }),
   ).toBe("/node.cjs / true /node.cjs [ false, '/lib/other.cjs' ]\n");

@@ -1,4 +1,5 @@
-// Shared libraries that fail, as users of the command line see them. The libraries are built from fixtures/waiting-node.c.
+// Shared libraries that fail, as users of the command line see them. The libraries are built from
+// fixtures/waiting-node.c.
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';

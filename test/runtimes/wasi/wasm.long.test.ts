@@ -5,7 +5,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { caseNames, folder, root, spawned } from '../../cli/program.ts';
 
-/** Builds a module from C code, and returns its path, or null if this machine lacks the compiler or WASI's C library. */
+/**
+ * Builds a module from C code, and returns its path, or null if this machine lacks the compiler or WASI's C library.
+ */
 function built(source: string, ...options: readonly string[]): string | null {
   const file = join(folder(), 'library.wasm');
   const words = [
@@ -31,7 +33,8 @@ function mistaken(mistake: string): string {
 const hasCompiler = built('#include <stdlib.h>\nvoid unused(void) { abort(); }') !== null;
 if (!hasCompiler)
   console.warn(
-    'There is no clang for WASI (clang lld wasi-libc libclang-rt-dev-wasm32), so the tests that build modules are skipped.',
+    'There is no clang for WASI (clang lld wasi-libc libclang-rt-dev-wasm32), ' +
+      'so the tests that build modules are skipped.',
   );
 
 describe.runIf(hasCompiler)('with clang for WASI,', () => {

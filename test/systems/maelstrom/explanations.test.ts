@@ -18,7 +18,9 @@ const COUNTER = `
       if (type === 'cas_ok') return;
     }
   };`;
-const LOST_UPDATE = `${COUNTER} on.add = async ({ delta }) => { await rpc('seq-kv', { type: 'write', key: 'sum', value: await get() + delta }); };`;
+const LOST_UPDATE =
+  `${COUNTER} on.add = async ({ delta }) => { await rpc('seq-kv', { type: ` +
+  `'write', key: 'sum', value: await get() + delta }); };`;
 
 async function violationsOf(code: string): Promise<readonly Violation[]> {
   const system = await systemWith(code);

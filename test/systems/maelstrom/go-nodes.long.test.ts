@@ -1,4 +1,5 @@
-// Correct nodes in Go pass their workloads. They answer each message in a goroutine of its own, like Maelstrom's library.
+// Correct nodes in Go pass their workloads. They answer each message in a goroutine of its own, like Maelstrom's
+// library.
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { WORKLOAD_NAMES } from '../../../src/systems/maelstrom/workloads/workload-names.ts';

@@ -104,7 +104,8 @@ describe('a program that breaks the protocol is told what to change', () => {
 
   test('the reason of a panic is shown however deep its stack is, and missing lines are marked', async () => {
     const handle =
-      'console.error("note\\npanic: oops"); for (let i = 1; i <= 100; i++) console.error("frame " + i); process.exit(2);';
+      'console.error("note\\n' +
+      'panic: oops"); for (let i = 1; i <= 100; i++) console.error("frame " + i); process.exit(2);';
     const [violation] = await violationsOf(nodeWith(handle), 'echo');
     expect(violation?.evidence?.join('|')).toMatch(
       /^It had printed:\|… 1 line not shown\|panic: oops\|frame 1\|.*frame 11\|… 74 lines not shown\|frame 86\|.*frame 100$/,
@@ -191,17 +192,20 @@ describe('a program with a wrong result is found by the checker of its workload'
     ],
     [
       'txn-rw-register',
-      'reply({ type: "txn_ok", txn: body.txn.map(([f, k, v]) => { if (f === "w") store.set(k, v); return [f, k, store.get(k) ?? null]; }) });',
+      'reply({ type: "txn_ok", txn: body.txn.map(([f, k, v]) => { if (f === "w") store.set(k, v); ' +
+        'return [f, k, store.get(k) ?? null]; }) });',
       '',
     ],
     [
       'txn-list-append',
-      'reply({ type: "txn_ok", txn: body.txn.map(([f, k, v]) => { const list = store.get(k) ?? []; store.set(k, list); if (f === "r") return [f, k, [...list]]; list.push(v); return [f, k, v]; }) });',
+      'reply({ type: "txn_ok", txn: body.txn.map(([f, k, v]) => { const list = store.get(k) ?? []; ' +
+        'store.set(k, list); if (f === "r") return [f, k, [...list]]; list.push(v); return [f, k, v]; }) });',
       '',
     ],
     [
       'kafka',
-      'if (body.type === "send") reply({ type: "send_ok", offset: count++ }); else reply({ type: body.type + "_ok", msgs: {}, offsets: {} });',
+      'if (body.type === "send") reply({ type: "send_ok", offset: count++ }); ' +
+        'else reply({ type: body.type + "_ok", msgs: {}, offsets: {} });',
       'inconsistent-offset',
     ],
   ])('%s: each node works alone', async (workload, handle, clause) => {
@@ -217,32 +221,38 @@ describe('a program may answer in any way that Maelstrom accepts', () => {
     [
       'null for an empty list',
       'broadcast',
-      'if (body.type === "broadcast") seen.push(body.message); reply({ type: body.type + "_ok", messages: seen.length === 0 ? null : seen });',
+      'if (body.type === "broadcast") seen.push(body.message); reply({ type: ' +
+        'body.type + "_ok", messages: seen.length === 0 ? null : seen });',
     ],
     [
       '"key does not exist" for a counter that nobody has changed',
       'g-counter',
-      'count += body.delta ?? 0; reply(body.type === "read" && count === 0 ? { type: "error", code: 20 } : { type: body.type + "_ok", value: count });',
+      'count += body.delta ?? 0; reply(body.type === "read" && count === 0 ? { type: "error", code: ' +
+        '20 } : { type: body.type + "_ok", value: count });',
     ],
     [
       'after it has called a service whose name it computes',
       'echo',
-      'if (body.type === "echo") { print(["lin", "tso"].join("-"), { type: "ts", msg_id: 1 }); reply({ type: "echo_ok", echo: body.echo }); }',
+      'if (body.type === "echo") { print(["lin", "tso"].join("-"), { type: "ts", msg_id: ' +
+        '1 }); reply({ type: "echo_ok", echo: body.echo }); }',
     ],
     [
       'a second answer of another type',
       'g-counter',
-      'count += body.delta ?? 0; if (body.type === "add") reply({ type: "add_ok" }); reply({ type: "read_ok", value: count });',
+      'count += body.delta ?? 0; if (body.type === "add") reply({ type: ' +
+        '"add_ok" }); reply({ type: "read_ok", value: count });',
     ],
     [
       'an element of a set twice',
       'g-set',
-      'if (body.type === "add") seen.push(body.element, body.element); reply({ type: body.type + "_ok", value: seen });',
+      'if (body.type === "add") seen.push(body.element, body.element); ' +
+        'reply({ type: body.type + "_ok", value: seen });',
     ],
     [
       '0 for a register that nobody wrote',
       'txn-rw-register',
-      'reply({ type: "txn_ok", txn: body.txn.map(([f, k, v]) => { if (f === "w") store.set(k, v); return [f, k, store.get(k) ?? 0]; }) });',
+      'reply({ type: "txn_ok", txn: body.txn.map(([f, k, v]) => { if (f === "w") store.set(k, v); ' +
+        'return [f, k, store.get(k) ?? 0]; }) });',
     ],
     [
       'null for a log without new messages',
@@ -285,6 +295,8 @@ test('a client of kafka never reads beyond the end of a log, even if programs re
 });
 
 test('a program can write to /tmp from the start', async () => {
-  const code = `require('fs').writeFileSync('/tmp/node.log', 'started');${nodeWith('reply({ type: "echo_ok", echo: body.echo });')}`;
+  const code =
+    `require('fs').writeFileSync('/tmp/node.log', ` +
+    `'started');${nodeWith('reply({ type: "echo_ok", echo: body.echo });')}`;
   expect(await violationsOf(code, 'echo')).toEqual([]);
 });

@@ -1,5 +1,5 @@
-// Two views of the same promise, one of positions in the log, one of what clients were told: they must not contradict each
-// other, whatever is broken.
+// Two views of the same promise, one of positions in the log, one of what clients were told: they must not contradict
+// each other, whatever is broken.
 
 import { describe, expect, test } from 'vitest';
 import type { Violation } from '../../../src/facts/checker.ts';

@@ -1,5 +1,6 @@
 /**
- * Each checker of snapshots, membership, sessions and reads finds a registered mutant in drawn Plans, within a few seeds.
+ * Each checker of snapshots, membership, sessions and reads finds a registered mutant in drawn Plans, within a few
+ * seeds.
  */
 import { expect, test } from 'vitest';
 import { present } from '../../../src/base/assert.ts';

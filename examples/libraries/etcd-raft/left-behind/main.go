@@ -1,8 +1,9 @@
 // Shows a voter that never rejoins its cluster, with nothing but etcd/raft 3.7.0: go run ./left-behind
 //
-// While node 3 is partitioned, nodes 4 and 5 replace all other nodes that it knows. It has started elections, so its term is higher
-// than that of the new leader, whose messages it ignores without an answer. It asks only the old nodes for votes, so the new leader
-// never learns of that term. With "go run ./left-behind pre-vote", the node answers and catches up.
+// While node 3 is partitioned, nodes 4 and 5 replace all other nodes that it knows. It has started elections, so its
+// term is higher than that of the new leader, whose messages it ignores without an answer. It asks only the old nodes
+// for votes, so the new leader never learns of that term. With "go run ./left-behind pre-vote", the node answers and
+// catches up.
 package main
 
 import (

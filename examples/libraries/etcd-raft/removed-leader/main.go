@@ -1,9 +1,10 @@
-// Shows a cluster that loses its leader for good when it replaces one node by another, with nothing but etcd/raft 3.7.0:
-// go run ./removed-leader
+// Shows a cluster that loses its leader for good when it replaces one node by another, with nothing but etcd/raft
+// 3.7.0: go run ./removed-leader
 //
-// With StepDownOnRemoval, the leader steps down as soon as it has applied its own removal. If the network then loses one message, node 2
-// does not learn that this entry is committed, so it still needs the vote of node 1. But node 1 refuses, because it has newer entries. It
-// can't lead either, because it is no member. With "go run ./removed-leader stay", the leader does not step down, and repeats the message.
+// With StepDownOnRemoval, the leader steps down as soon as it has applied its own removal. If the network then loses
+// one message, node 2 does not learn that this entry is committed, so it still needs the vote of node 1. But node 1
+// refuses, because it has newer entries. It can't lead either, because it is no member. With "go run ./removed-leader
+// stay", the leader does not step down, and repeats the message.
 package main
 
 import (

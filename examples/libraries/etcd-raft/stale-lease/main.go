@@ -1,8 +1,10 @@
-// Shows stale reads by lease of etcd/raft 3.7.0, with nothing but the library: go run ./stale-lease [restart | transfer]
+// Shows stale reads by lease of etcd/raft 3.7.0, with nothing but the library: go run ./stale-lease [restart |
+// transfer]
 //
-// All nodes receive their ticks at the same time, so their clocks do not differ. Without an argument, the leader relies on its lease
-// for longer than the others wait before they elect a new leader. With "restart", a node votes although it heard from the leader just
-// before it restarted. With "transfer", the leader still relies on its lease after it has asked another node to take over.
+// All nodes receive their ticks at the same time, so their clocks do not differ. Without an argument, the leader relies
+// on its lease for longer than the others wait before they elect a new leader. With "restart", a node votes although it
+// heard from the leader just before it restarted. With "transfer", the leader still relies on its lease after it has
+// asked another node to take over.
 package main
 
 import (
@@ -29,7 +31,8 @@ var (
 	partitioned uint64   // This node is alone.
 )
 
-// The library draws election timeouts from crypto/rand.Reader. With these numbers, they are so long that no node times out.
+// The library draws election timeouts from crypto/rand.Reader. With these numbers, they are so long that no node times
+// out.
 type luck struct{}
 
 func (luck) Read(bytes []byte) (int, error) {

@@ -1,7 +1,7 @@
 // Shows a stale read of etcd/raft 3.7.0, with nothing but the library: go run ./stale-read
 //
-// The commit index on the disk may be older than the entries. The only node of a cluster answers reads with it after a restart, before
-// it has committed anything in its new term.
+// The commit index on the disk may be older than the entries. The only node of a cluster answers reads with it after a
+// restart, before it has committed anything in its new term.
 package main
 
 import (

@@ -1,7 +1,8 @@
 // Shows two nodes that apply different commands at the same index, with nothing but etcd/raft 3.7.0: go run ./two-logs
 //
-// With AsyncStorageWrites, a candidate asks for votes before its own term and vote are on its disk. After a crash it can lead the same
-// term again, with other entries. With "go run ./two-logs wait", nodes finish their writes before they send messages, and they agree.
+// With AsyncStorageWrites, a candidate asks for votes before its own term and vote are on its disk. After a crash it
+// can lead the same term again, with other entries. With "go run ./two-logs wait", nodes finish their writes before
+// they send messages, and they agree.
 package main
 
 import (

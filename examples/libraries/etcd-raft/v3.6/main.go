@@ -1,5 +1,5 @@
-// etcd/raft 3.6, whose messages are values and not pointers. This adapter uses the simpler of the library's two interfaces: it
-// waits for each write.
+// etcd/raft 3.6, whose messages are values and not pointers. This adapter uses the simpler of the library's two
+// interfaces: it waits for each write.
 package main
 
 import (
@@ -24,7 +24,8 @@ func init() {
 
 func main() {}
 
-// The library draws election timeouts from crypto/rand.Reader, which is a variable. They must come from the host instead.
+// The library draws election timeouts from crypto/rand.Reader, which is a variable. They must come from the host
+// instead.
 type luck struct{}
 
 var acting *node

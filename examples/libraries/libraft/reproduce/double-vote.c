@@ -1,13 +1,13 @@
 /*
- * Shows that a node of dqlite 1.18.7 votes twice in a term, with nothing but its Raft library. The cluster then has two leaders,
- * which commit different writes at the same index. `dqlite` is the folder of dqlite's source code:
+ * Shows that a node of dqlite 1.18.7 votes twice in a term, with nothing but its Raft library. The cluster then has two
+ * leaders, which commit different writes at the same index. `dqlite` is the folder of dqlite's source code:
  *
  *   dqlite=dqlite-1.18.7
  *   cc -D_GNU_SOURCE -I$dqlite/src double-vote.c $dqlite/src/lib/sm.c $dqlite/src/tracing.c \
  *     $(find $dqlite/src/raft -name '*.c' ! -name 'uv*' ! -name compress.c ! -name fixture.c) && ./a.out
  *
- * A node votes for the target of its leadership transfer even if it has voted for another node in that term (`is_transferee` in
- * election.c).
+ * A node votes for the target of its leadership transfer even if it has voted for another node in that term
+ * (`is_transferee` in election.c).
  */
 #include "nodes.h"
 

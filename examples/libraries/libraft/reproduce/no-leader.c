@@ -1,13 +1,13 @@
 /*
- * Shows that a cluster of dqlite 1.18.7 never elects a leader again, with nothing but its Raft library. `dqlite` is the folder of
- * dqlite's source code:
+ * Shows that a cluster of dqlite 1.18.7 never elects a leader again, with nothing but its Raft library. `dqlite` is the
+ * folder of dqlite's source code:
  *
  *   dqlite=dqlite-1.18.7
  *   cc -D_GNU_SOURCE -I$dqlite/src no-leader.c $dqlite/src/lib/sm.c $dqlite/src/tracing.c \
  *     $(find $dqlite/src/raft -name '*.c' ! -name 'uv*' ! -name compress.c ! -name fixture.c) && ./a.out
  *
- * Node 1 has a high term and a short log. Node 2 has a lower term and a longer log. Each rejects the pre-vote of the other. The
- * reply repeats the term of the request (recv_request_vote.c), so node 2 never learns the higher term.
+ * Node 1 has a high term and a short log. Node 2 has a lower term and a longer log. Each rejects the pre-vote of the
+ * other. The reply repeats the term of the request (recv_request_vote.c), so node 2 never learns the higher term.
  */
 #include "nodes.h"
 

@@ -1,7 +1,7 @@
 /*
- * Runs three nodes of dqlite's Raft library in one process. The library reaches the world only through a `raft_io`. This one has a
- * clock that stands still between calls of `wait_ms`, a disk in memory, and a network that delivers messages when it is told to.
- * The messages from one node to another keep their order.
+ * Runs three nodes of dqlite's Raft library in one process. The library reaches the world only through a `raft_io`.
+ * This one has a clock that stands still between calls of `wait_ms`, a disk in memory, and a network that delivers
+ * messages when it is told to. The messages from one node to another keep their order.
  */
 #include <assert.h>
 #include <raft.h>

@@ -1,6 +1,6 @@
 /**
- * Shows without a simulator that liferaft loses committed entries although nothing fails: three nodes, a network that takes a
- * millisecond, and 50 requests. Run it with `node lost-entries.js`.
+ * Shows without a simulator that liferaft loses committed entries although nothing fails: three nodes, a network that
+ * takes a millisecond, and 50 requests. Run it with `node lost-entries.js`.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import Raft from '@markwylde/liferaft';

@@ -1,5 +1,5 @@
-//! openraft, on which Databend is built. Its tasks run on a runtime of our own, because a node may only act when the simulator
-//! calls it.
+//! openraft, on which Databend is built. Its tasks run on a runtime of our own, because a node may only act when the
+//! simulator calls it.
 
 mod network;
 mod runtime;
@@ -61,8 +61,8 @@ fn start(host: Host, start: Start) -> Box<dyn Node> {
         raft: raft.clone(),
         host: host.clone(),
     };
-    // Openraft looks at its clock at regular intervals. If all nodes started at the same time, they would always do it at the same
-    // time, and start their elections together.
+    // Openraft looks at its clock at regular intervals. If all nodes started at the same time, they would always do it
+    // at the same time, and start their elections together.
     let delay = Duration::from_micros(host.random_below(config.heartbeat_interval * 1500));
     node.executor.spawn(async move {
         Runtime::sleep(delay).await;
@@ -74,8 +74,8 @@ fn start(host: Host, start: Start) -> Box<dyn Node> {
     Box::new(node)
 }
 
-/// A follower starts an election when it has heard nothing for the longest timeout, and then for a random one. Both together are
-/// one to two of the simulator's election timeouts.
+/// A follower starts an election when it has heard nothing for the longest timeout, and then for a random one. Both
+/// together are one to two of the simulator's election timeouts.
 fn config(settings: &Settings) -> Arc<Config> {
     /// To create the default configuration, openraft parses an empty command line each time.
     static DEFAULTS: LazyLock<Config> = LazyLock::new(Config::default);

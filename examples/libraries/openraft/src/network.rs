@@ -1,5 +1,5 @@
-//! Openraft's remote procedure calls as messages. Each call has a number, which its reply repeats. Openraft itself gives up calls
-//! that take too long.
+//! Openraft's remote procedure calls as messages. Each call has a number, which its reply repeats. Openraft itself
+//! gives up calls that take too long.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -44,8 +44,8 @@ struct Calls {
 
 impl Network {
     pub fn new(host: Host) -> Self {
-        // A reply to a call from before a crash must not match a later call. A node makes fewer than a million calls in a
-        // microsecond, so the time of its start leads to numbers that it has never used.
+        // A reply to a call from before a crash must not match a later call. A node makes fewer than a million calls in
+        // a microsecond, so the time of its start leads to numbers that it has never used.
         let last = Cell::new(host.now() << 20);
         Network(Rc::new(Calls { host, open: RefCell::default(), last }))
     }
@@ -81,7 +81,8 @@ impl Network {
                 let VoteRequest { vote, last_log_id } = request;
                 let reply = raft.vote(request).await.expect("openraft has stopped");
                 let mut about = About::new(MessageType::RequestVoteReply, reply.vote.leader_id.term);
-                // A node also repeats a vote that it has only heard of, while it refuses its own because of its longer log.
+                // A node also repeats a vote that it has only heard of, while it refuses its own because of its longer
+                // log.
                 about.granted = reply.vote == vote && reply.last_log_id <= last_log_id;
                 self.send(from, about, call, Message::RequestVoteReply(reply));
             }

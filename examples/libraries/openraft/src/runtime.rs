@@ -1,5 +1,5 @@
-//! The async runtime on which openraft runs. It has no threads and no clock of its own: time, timers and random numbers come
-//! from the simulator, and tasks run only while the node handles an event.
+//! The async runtime on which openraft runs. It has no threads and no clock of its own: time, timers and random numbers
+//! come from the simulator, and tasks run only while the node handles an event.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;

@@ -1,5 +1,5 @@
-//! What a node stores: its vote, its log and its last snapshot. All of it is in memory, and each change is also written to the
-//! simulated disk.
+//! What a node stores: its vote, its log and its last snapshot. All of it is in memory, and each change is also written
+//! to the simulated disk.
 
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, VecDeque};
@@ -39,7 +39,8 @@ struct Disk {
 
 impl Storage {
     pub fn new(host: Host, start: &Start) -> Self {
-        // The simulator counts entries from 1. Entry 0 has the members and is the same on all nodes, so it is never written.
+        // The simulator counts entries from 1. Entry 0 has the members and is the same on all nodes, so it is never
+        // written.
         let members = Membership::from(start.members.voters.iter().map(|&id| (id, ())).collect::<BTreeMap<_, _>>());
         let first = Entry { log_id: LogId::default(), payload: EntryPayload::Membership(members.clone()) };
         let later = start.entries.iter().map(|entry| Entry {
@@ -170,7 +171,8 @@ impl RaftLogStorage<Types> for Storage {
         Ok((term > 0).then_some(Vote { leader_id: LeaderId { term, voted_for: vote }, committed: self.0.leads }))
     }
 
-    /// The state machine is not on the disk. Without the commit index, a leader that restarts would answer reads with old values.
+    /// The state machine is not on the disk. Without the commit index, a leader that restarts would answer reads with
+    /// old values.
     async fn save_committed(&mut self, committed: Option<LogId>) -> Stored<()> {
         let commit = committed.map_or(0, |last| last.index);
         self.write_status(Status { commit, ..self.status() }).await;

@@ -1,5 +1,5 @@
-//! raft-rs, which TiKV uses. The adapter follows the library's documentation for asynchronous writes: the library hands out
-//! messages that may leave only when a write is durable, and learns then that it is.
+//! raft-rs, which TiKV uses. The adapter follows the library's documentation for asynchronous writes: the library hands
+//! out messages that may leave only when a write is durable, and learns then that it is.
 use std::collections::{BTreeMap, VecDeque};
 
 use protobuf::Message as _;
@@ -116,8 +116,8 @@ impl RaftNode {
         }
     }
 
-    /// The library draws election timeouts from a random number generator of its own. They must come from the host instead. The
-    /// range for the library is so large that its own numbers can be told from those of the host.
+    /// The library draws election timeouts from a random number generator of its own. They must come from the host
+    /// instead. The range for the library is so large that its own numbers can be told from those of the host.
     fn draw_timeout(&mut self) {
         let raft = &mut self.raft.raft;
         if raft.randomized_election_timeout() >= 2 * self.election_ticks {
@@ -126,7 +126,8 @@ impl RaftNode {
         }
     }
 
-    /// The library waits until it is told what became of a snapshot. Nobody knows that here, so after a while it counts as lost.
+    /// The library waits until it is told what became of a snapshot. Nobody knows that here, so after a while it counts
+    /// as lost.
     fn give_up_snapshots(&mut self) {
         let (raft, limit) = (&mut self.raft, self.election_ticks);
         self.snapshots.retain(|to, ticks| {
@@ -138,8 +139,8 @@ impl RaftNode {
         });
     }
 
-    /// The library tells reads apart by a context, which must be unique in the cluster. When the host asks again for a read, the
-    /// context is the same as before, unless the environment variable `NEW_CONTEXTS` is set.
+    /// The library tells reads apart by a context, which must be unique in the cluster. When the host asks again for a
+    /// read, the context is the same as before, unless the environment variable `NEW_CONTEXTS` is set.
     fn context_of(&mut self, read: u32) -> Vec<u8> {
         if let Some(attempts) = &mut self.attempts {
             *attempts += 1;

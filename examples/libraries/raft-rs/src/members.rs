@@ -7,8 +7,8 @@ use crate::raft::StateRole;
 use crate::RaftNode;
 
 impl RaftNode {
-    /// Proposes the difference between these members and the current ones. The library uses joint consensus if several members
-    /// change, and ends it by itself.
+    /// Proposes the difference between these members and the current ones. The library uses joint consensus if several
+    /// members change, and ends it by itself.
     pub fn propose_change(&mut self, members: Members) -> bool {
         let current = members_of(self.raft.mut_store().members());
         let mut changes = Vec::new();

@@ -31,8 +31,8 @@ impl RaftNode {
                 self.host.write(0);
                 self.persisted(number);
             } else if snapshot > 0 || self.raft.mut_store().is_single() {
-                // Nothing may happen before these writes are durable. The library panics if it starts an election while a snapshot
-                // is being written. The only node of a cluster leads as soon as it votes for itself.
+                // Nothing may happen before these writes are durable. The library panics if it starts an election while
+                // a snapshot is being written. The only node of a cluster leads as soon as it votes for itself.
                 self.host.write_and_wait();
                 self.persisted(number);
                 self.raft.advance_apply_to(snapshot);

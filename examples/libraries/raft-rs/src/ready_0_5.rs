@@ -1,5 +1,5 @@
-//! The steps for releases before 0.6.0, which have no asynchronous writes. The library says whether a write must be durable
-//! before its messages leave.
+//! The steps for releases before 0.6.0, which have no asynchronous writes. The library says whether a write must be
+//! durable before its messages leave.
 use whitewater::Host;
 
 use crate::raft::{Config, RawNode};

@@ -1,5 +1,5 @@
-// Package labrpc has the RPCs of the course, but sends them as messages to other processes. They are JSON, so that reports can
-// show them. JSON does not keep the type of a command, so all commands are texts (store.go).
+// Package labrpc has the RPCs of the course, but sends them as messages to other processes. They are JSON, so that
+// reports can show them. JSON does not keep the type of a command, so all commands are texts (store.go).
 package labrpc
 
 import (

@@ -1,4 +1,5 @@
-// Package raft is a small Raft as students write it for the labs 3A to 3C, with a typical mistake. README.md finds and corrects it.
+// Package raft is a small Raft as students write it for the labs 3A to 3C, with a typical mistake. README.md finds and
+// corrects it.
 package raft
 
 import (

@@ -63,7 +63,8 @@ func (ps *Persister) get() version {
 	return ps.saved
 }
 
-// There are two files, which are written in turn. If a crash interrupts a write, the other file has the previous version.
+// There are two files, which are written in turn. If a crash interrupts a write, the other file has the previous
+// version.
 func fileOf(number int) string { return fmt.Sprintf("raft-state-%d", number%2) }
 
 func write(name string, saved version) error {

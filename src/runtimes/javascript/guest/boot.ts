@@ -1,4 +1,7 @@
-/** The runtime of a program inside its context. The outside evaluates this file, and calls the function that it leaves behind. */
+/**
+ * The runtime of a program inside its context. The outside evaluates this file, and calls the function that it leaves
+ * behind.
+ */
 import { installDate } from './date.ts';
 import { hooks, runCallback, state, turn } from './event-loop.ts';
 import { awaitMain, watch } from './failures.ts';

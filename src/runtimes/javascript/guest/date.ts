@@ -1,6 +1,6 @@
 /**
- * Dates on the clock of the machine, whose local time zone is UTC. The time zone of this computer must not change a run, so all
- * methods for local time do what those for UTC do.
+ * Dates on the clock of the machine, whose local time zone is UTC. The time zone of this computer must not change a
+ * run, so all methods for local time do what those for UTC do.
  */
 import { host } from './host.ts';
 

@@ -1,13 +1,16 @@
 /**
- * The event loop, in the order of Node.js: after each callback come the functions of `process.nextTick`, then the reactions of
- * promises. A call from outside returns when only timers, input or the disk can continue the program.
+ * The event loop, in the order of Node.js: after each callback come the functions of `process.nextTick`, then the
+ * reactions of promises. A call from outside returns when only timers, input or the disk can continue the program.
  */
 import { bound } from './frames.ts';
 import { host } from './host.ts';
 
 type Callback = () => void;
 
-/** What Node.js does in one round of its loop takes time. A program that never stops to ask is interrupted, so that time passes. */
+/**
+ * What Node.js does in one round of its loop takes time. A program that never stops to ask is interrupted, so that time
+ * passes.
+ */
 const MOST_ROUNDS = 100;
 const PAUSE_US = 1000;
 

@@ -9,7 +9,9 @@ interface Emitter {
   emit(event: string, ...given: unknown[]): boolean;
 }
 
-/** Node.js ends with this code if a module still waits for something at its top level, and nothing can happen any more. */
+/**
+ * Node.js ends with this code if a module still waits for something at its top level, and nothing can happen any more.
+ */
 const UNSETTLED = 13;
 /** Intrinsic, so that it works for every promise of the context. */
 const then: unknown = Reflect.get(Promise.prototype, 'then');
@@ -111,7 +113,8 @@ function rejectionError(reason: unknown): unknown {
   if (reason === exitSignal || reason instanceof Error) return reason;
   const error = new Error(
     'This error originated either by throwing inside of an async function without a catch block, ' +
-      `or by rejecting a promise which was not handled with .catch(). The promise rejected with the reason "${inspect(reason)}".`,
+      ('or by rejecting a promise which was not handled with .catch(). ' +
+        `The promise rejected with the reason "${inspect(reason)}".`),
   );
   return Object.assign(error, { name: 'UnhandledPromiseRejection', code: 'ERR_UNHANDLED_REJECTION' });
 }

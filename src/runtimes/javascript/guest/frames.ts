@@ -1,4 +1,7 @@
-/** What `AsyncLocalStorage` stores. Everything that a call starts sees the values of this call, also if it happens later. */
+/**
+ * What `AsyncLocalStorage` stores. Everything that a call starts sees the values of this call, also if it happens
+ * later.
+ */
 import { host } from './host.ts';
 
 type Values = ReadonlyMap<object, unknown>;

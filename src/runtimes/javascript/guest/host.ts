@@ -1,6 +1,6 @@
 /**
- * What the runtime inside a context gets from outside. Both sides have other classes, such as `Error` and `Uint8Array`, so they
- * exchange only primitives, typed arrays and functions.
+ * What the runtime inside a context gets from outside. Both sides have other classes, such as `Error` and `Uint8Array`,
+ * so they exchange only primitives, typed arrays and functions.
  */
 import type { FileStat, OpenFlags } from '../../files/files.ts';
 import type { GuestNode, NodeHost } from './node-host.ts';
@@ -43,7 +43,9 @@ export interface Host {
   ): ((bytes: Uint8Array, isStream: boolean) => string | null) | null;
   /** Returns hexadecimal digits, or null for an unknown algorithm. With a key, it is an HMAC. */
   hash(algorithm: string, key: Uint8Array | null, bytes: Uint8Array): string | null;
-  /** Returns the members of a URL as JSON, or null if it is not valid. `member`: this member is set to `value` first. */
+  /**
+   * Returns the members of a URL as JSON, or null if it is not valid. `member`: this member is set to `value` first.
+   */
   url(text: string, base: string | null, member: string | null, value: string): string | null;
 }
 
@@ -69,8 +71,8 @@ type Load = (name: string) => unknown;
 /** What the runtime offers to the outside. */
 export interface Guest {
   /**
-   * Runs the program. A module runs after the promises that exist already, as in Node.js. `isLibrary`: the process does not end when
-   * it has nothing to do.
+   * Runs the program. A module runs after the promises that exist already, as in Node.js. `isLibrary`: the process does
+   * not end when it has nothing to do.
    */
   run(program: Main, isModule: boolean, isLibrary: boolean): void;
   /** Text, because most programs want text. Null: the input ends. */

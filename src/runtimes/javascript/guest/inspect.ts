@@ -1,6 +1,6 @@
 /**
- * Shows values as text, in the style of `util.inspect` of Node.js. The text must not depend on the version of Node.js that runs the
- * simulation, so that function can't be used itself.
+ * Shows values as text, in the style of `util.inspect` of Node.js. The text must not depend on the version of Node.js
+ * that runs the simulation, so that function can't be used itself.
  */
 
 export interface InspectOptions {

@@ -1,4 +1,5 @@
-// The modules of Node.js that are not needed to start a process. Each file is evaluated when the program uses it for the first time.
+// The modules of Node.js that are not needed to start a process. Each file is evaluated when the program uses it for
+// the first time.
 module.exports = {
   asyncHooks: () => require('./async-hooks.ts').asyncHooks(),
   crypto: () => require('./crypto.ts').cryptoModule(),

@@ -1,6 +1,6 @@
 /**
- * A node of a Raft library in this context. The adapter exports `start`, as it does without a context. What it passes to its host and
- * gets from it crosses the border as JSON, because objects of another context have other classes.
+ * A node of a Raft library in this context. The adapter exports `start`, as it does without a context. What it passes
+ * to its host and gets from it crosses the border as JSON, because objects of another context have other classes.
  */
 import { runCallback, turn } from './event-loop.ts';
 import { type GuestNode, METHODS, type NodeHost } from './node-host.ts';

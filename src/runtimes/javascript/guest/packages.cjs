@@ -1,5 +1,5 @@
-// Packages of others. Each is evaluated when it is used for the first time, because some of them take longer than everything else
-// that a process needs to start.
+// Packages of others. Each is evaluated when it is used for the first time, because some of them take longer than
+// everything else that a process needs to start.
 module.exports = {
   assert: () => require('assert'),
   buffer: () => {

@@ -84,7 +84,10 @@ export function setUpProcess(usesStreams: boolean): void {
 
 let drawn: number | null = null;
 
-/** Programs make unique names with this number, because the nodes of a test usually run on one computer. Linux has numbers up to 2^22. */
+/**
+ * Programs make unique names with this number, because the nodes of a test usually run on one computer. Linux has
+ * numbers up to 2^22.
+ */
 function ownPid(): number {
   return (drawn ??= 1 + (host.random() >>> 10));
 }

@@ -1,6 +1,6 @@
 /**
- * `process.stdin`. The full streams of Node.js take longer to load than everything else, and a program that only reads lines does
- * not need them. So this is a small one. Programs that import the module `stream` get a full one.
+ * `process.stdin`. The full streams of Node.js take longer to load than everything else, and a program that only reads
+ * lines does not need them. So this is a small one. Programs that import the module `stream` get a full one.
  */
 import { EventEmitter } from './emitter.ts';
 import { addTick, state } from './event-loop.ts';

@@ -37,7 +37,8 @@ function describe({
   const version = answer.u32();
   if (version !== WIRE_VERSION) {
     throw new LoadFailure(
-      `it was built for version ${version} of the interface, but this program has version ${WIRE_VERSION}; build it again with the current files`,
+      `it was built for version ${version} of the interface, but this program has version ${WIRE_VERSION}; ` +
+        'build it again with the current files',
     );
   }
   const [name, features, preVote, checkQuorum] = [answer.ascii(), answer.u32(), fixed(answer.u8()), fixed(answer.u8())];

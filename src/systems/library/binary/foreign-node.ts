@@ -1,4 +1,7 @@
-/** A node of a foreign library. It translates the calls of the host into requests, and the answers into calls of the host. */
+/**
+ * A node of a foreign library. It translates the calls of the host into requests, and the answers into calls of the
+ * host.
+ */
 import { at } from '../../../base/assert.ts';
 import type { NodeId } from '../../../protocol.ts';
 import { ContractError } from '../host/proposals.ts';

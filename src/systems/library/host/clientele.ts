@@ -1,6 +1,6 @@
 /**
- * Handles the requests of clients and operators on one node: writes that wait until they are applied, reads that wait until the
- * library has confirmed them, the transfer of leadership, and changes of the members.
+ * Handles the requests of clients and operators on one node: writes that wait until they are applied, reads that wait
+ * until the library has confirmed them, the transfer of leadership, and changes of the members.
  */
 import { unreachable } from '../../../base/assert.ts';
 import type { Answer, NodeId, RequestId } from '../../../protocol.ts';

@@ -1,6 +1,6 @@
 /**
- * Adds the body of a message to the digest of a run, so that two runs differ from the first message that differs. Adapters in
- * JavaScript can send any value, because all nodes are in one process.
+ * Adds the body of a message to the digest of a run, so that two runs differ from the first message that differs.
+ * Adapters in JavaScript can send any value, because all nodes are in one process.
  */
 import { digestJson, hashText, type Sink } from '../../../base/digest.ts';
 
@@ -16,7 +16,10 @@ function digestBytes(bytes: Uint8Array, sink: Sink): void {
   for (let i = 0; i < bytes.length; i++) sink.word(bytes[i] ?? 0);
 }
 
-/** Returns how many more values count. The names of members are left out, because nearly all messages of a type have the same. */
+/**
+ * Returns how many more values count. The names of members are left out, because nearly all messages of a type have the
+ * same.
+ */
 function digestValue(value: unknown, sink: Sink, most: number): number {
   if (typeof value === 'string') sink.word(hashText(value));
   else if (typeof value === 'object' && value !== null) return digestMembers(value, sink, most - 1);

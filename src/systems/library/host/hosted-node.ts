@@ -1,6 +1,6 @@
 /**
- * A node of a Raft library. The host translates the events of the simulated world into calls of the library, and what the
- * library requests into effects.
+ * A node of a Raft library. The host translates the events of the simulated world into calls of the library, and what
+ * the library requests into effects.
  */
 import type { Configuration, SnapshotState } from '../../../facts/contract.ts';
 import { isVoter } from '../../../facts/quorum.ts';
@@ -53,9 +53,15 @@ export class HostedNode implements LibraryHost, HostedState {
   role: Role = 'follower';
   leader: NodeId | null = null;
   commitIndex = 0;
-  /** Only updated when the node waits for no write, like the role: the library may have become leader with the previous members. */
+  /**
+   * Only updated when the node waits for no write, like the role: the library may have become leader with the previous
+   * members.
+   */
   adopted: Adopted;
-  /** By how many entries the commit index of the library exceeds the log that it has written. `check-adapter` reports that. */
+  /**
+   * By how many entries the commit index of the library exceeds the log that it has written. `check-adapter` reports
+   * that.
+   */
   commitAhead = 0;
   lines: readonly string[] = [];
 
@@ -190,7 +196,8 @@ export class HostedNode implements LibraryHost, HostedState {
   send(to: NodeId, body: unknown, about: MessageAbout): void {
     if (to === this.id || !this.nodes.includes(to))
       throw new ContractError(
-        `it sent a message to node ${to}, but the others are ${this.nodes.filter((node) => node !== this.id).join(', ')}`,
+        `it sent a message to node ${to}, ` +
+          `but the others are ${this.nodes.filter((node) => node !== this.id).join(', ')}`,
       );
     if (this.blocked === null) this.request({ type: 'send', to, message: messageOf(about, body) });
     else
@@ -355,7 +362,10 @@ export class HostedNode implements LibraryHost, HostedState {
     }
   }
 
-  /** Shows what is durable so far: the log may contain entries of a new leader already. The rest of the status depends on the next write. */
+  /**
+   * Shows what is durable so far: the log may contain entries of a new leader already. The rest of the status depends
+   * on the next write.
+   */
   private showWritten(): void {
     this.commitIndex = Math.max(this.commitIndex, this.lastApplied);
     const { written, library } = this;

@@ -1,6 +1,6 @@
 /**
- * The reads that wait on a node. The library confirms each with an index, and the node answers it once it has applied the log
- * up to there. If the library does not react, the host asks again under the same id, as servers do.
+ * The reads that wait on a node. The library confirms each with an index, and the node answers it once it has applied
+ * the log up to there. If the library does not react, the host asks again under the same id, as servers do.
  */
 import type { NodeId, RequestId } from '../../../protocol.ts';
 import { ContractError } from './proposals.ts';

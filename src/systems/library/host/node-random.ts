@@ -10,9 +10,9 @@ export function isSteady(seed: number): boolean {
 }
 
 /**
- * Returns a function that works like `Math.random`. Without randomness, the first number is higher on nodes that come later, so
- * that nodes time out in their order. Each further one is the previous one plus the golden ratio, modulo 1. So no node is always
- * the first to time out, which some libraries need in order to elect a leader.
+ * Returns a function that works like `Math.random`. Without randomness, the first number is higher on nodes that come
+ * later, so that nodes time out in their order. Each further one is the previous one plus the golden ratio, modulo 1.
+ * So no node is always the first to time out, which some libraries need in order to elect a leader.
  */
 export function luckOf(seed: number, nodes: number): () => number {
   if (isSteady(seed)) {

@@ -1,6 +1,6 @@
 /**
- * The commands of clients as the library sees them: texts that contain the number of the request and the command as JSON. So
- * equal commands are different entries, and an entry can be read without knowing the run.
+ * The commands of clients as the library sees them: texts that contain the number of the request and the command as
+ * JSON. So equal commands are different entries, and an entry can be read without knowing the run.
  */
 import { canonicalJson } from '../../../base/canonical-json.ts';
 import { hashText } from '../../../base/digest.ts';

@@ -1,4 +1,7 @@
-/** A node's copy of the replicated data: the log that the library has written, the key-value store, and the last snapshot. */
+/**
+ * A node's copy of the replicated data: the log that the library has written, the key-value store, and the last
+ * snapshot.
+ */
 import { unreachable } from '../../../base/assert.ts';
 import { hashText, hashWords } from '../../../base/digest.ts';
 import type { Configuration, SnapshotState } from '../../../facts/contract.ts';
@@ -23,7 +26,10 @@ export class Replica {
   readonly log = new Log();
   snapshot: SnapshotState | null = null;
   lastApplied = 0;
-  /** The last entry that the library has applied itself. A snapshot must not replace later ones, because it may still need them. */
+  /**
+   * The last entry that the library has applied itself. A snapshot must not replace later ones, because it may still
+   * need them.
+   */
   private lastGiven = 0;
   private readonly machine = new HostedStateMachine();
   private readonly proposals: Proposals;
@@ -113,8 +119,8 @@ export class Replica {
   }
 
   /**
-   * Whether it is time for a new snapshot: it would replace `entries`, or the last one has outdated members. Libraries may
-   * refuse to send that one to a new member.
+   * Whether it is time for a new snapshot: it would replace `entries`, or the last one has outdated members. Libraries
+   * may refuse to send that one to a new member.
    */
   isSnapshotDue(entries: number): boolean {
     const { lastGiven, snapshot, members } = this;
@@ -189,7 +195,8 @@ export class Replica {
 /** An adapter in JavaScript can write anything. */
 function refuseRecord(record: never): never {
   throw new ContractError(
-    `it wrote a record of an unknown type: ${JSON.stringify(record)}; the types are state, entry, truncate, snapshot and value`,
+    `it wrote a record of an unknown type: ${JSON.stringify(record)}; ` +
+      'the types are state, entry, truncate, snapshot and value',
   );
 }
 

@@ -1,6 +1,6 @@
 /**
- * The replicated state of a library's nodes: the key-value store, and its snapshots as texts. A snapshot also contains the members
- * of the cluster, if they have changed.
+ * The replicated state of a library's nodes: the key-value store, and its snapshots as texts. A snapshot also contains
+ * the members of the cluster, if they have changed.
  */
 import { z } from 'zod';
 import { KeyValueStore } from '../../../consensus/log/key-value-store.ts';

@@ -1,4 +1,7 @@
-/** The votes that a node of a library has received. The library does not report them, so they are counted from its messages. */
+/**
+ * The votes that a node of a library has received. The library does not report them, so they are counted from its
+ * messages.
+ */
 import type { Configuration } from '../../../facts/contract.ts';
 import { isQuorum } from '../../../facts/quorum.ts';
 import type { Role } from '../../../facts/views.ts';

@@ -1,6 +1,6 @@
 /**
- * A library behind a program that reads events and writes answers, one line of JSON each (`--system "pipe:COMMAND"`). This is the
- * slowest way, and works for every language.
+ * A library behind a program that reads events and writes answers, one line of JSON each (`--system "pipe:COMMAND"`).
+ * This is the slowest way, and works for every language.
  */
 import type { z } from 'zod';
 import type { NodeId } from '../../../protocol.ts';

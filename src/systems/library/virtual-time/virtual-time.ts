@@ -1,5 +1,6 @@
 /**
- * The entry `whitewater/virtual-time` of the package: Raft libraries in JavaScript that have timers and promises of their own.
+ * The entry `whitewater/virtual-time` of the package: Raft libraries in JavaScript that have timers and promises of
+ * their own.
  */
 import { fileURLToPath } from 'node:url';
 import { assert } from '../../../base/assert.ts';
@@ -12,10 +13,10 @@ import { loadImage } from '../../../runtimes/javascript/load-javascript.ts';
 import { VirtualProcess } from '../../../runtimes/javascript/virtual-process.ts';
 
 /**
- * Loads a module that exports the function `start` of a `RaftLibrary`, and returns this function for `raftLibrary`. Each node runs the
- * module in a context of its own. There, timers, promises, `Date` and `Math.random` follow the clock and the random numbers of the node.
- * The module can import packages, and can't use the files or the network of this computer. Use `import.meta.url` to name it:
- * `await onVirtualTime(new URL('node.js', import.meta.url))`.
+ * Loads a module that exports the function `start` of a `RaftLibrary`, and returns this function for `raftLibrary`.
+ * Each node runs the module in a context of its own. There, timers, promises, `Date` and `Math.random` follow the clock
+ * and the random numbers of the node. The module can import packages, and can't use the files or the network of this
+ * computer. Use `import.meta.url` to name it: `await onVirtualTime(new URL('node.js', import.meta.url))`.
  */
 export async function onVirtualTime(module: URL | string): Promise<RaftLibrary['start']> {
   const image = await loadImage(

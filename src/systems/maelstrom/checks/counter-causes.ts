@@ -1,6 +1,6 @@
 /**
- * A wrong sum contradicts all adds together, so the model of counters names only the read. A shrunk case has few adds. Its explanation
- * must show them, and what they did to the services, because that is where an update gets lost.
+ * A wrong sum contradicts all adds together, so the model of counters names only the read. A shrunk case has few adds.
+ * Its explanation must show them, and what they did to the services, because that is where an update gets lost.
  */
 import type { RecordedOperation } from '../../../history/formats/recording.ts';
 import type { Finding } from './finding.ts';

@@ -1,6 +1,6 @@
 /**
- * Compares what each node answers at the end of a run. Each must answer, and a set must then contain every element that was
- * acknowledged before.
+ * Compares what each node answers at the end of a run. Each must answer, and a set must then contain every element that
+ * was acknowledged before.
  */
 import type { MissedMessage } from '../../../facts/checker.ts';
 import type { Moment } from '../../../kernel/observer.ts';
@@ -94,7 +94,8 @@ export class FinalReads {
       involves: [this.elements.get(first) ?? 0, answeredAt],
       ...(lost === undefined ? {} : { missed: [{ sentAt: lost.sentAt, to: lost.to }] }),
       message:
-        `The last read of ${nodeName(node)} lacks ${missing.length} of ${this.elements.size} acknowledged elements: ${shown}. ` +
+        `The last read of ${nodeName(node)} lacks ${missing.length} ` +
+        `of ${this.elements.size} acknowledged elements: ${shown}. ` +
         `${holders.length === 0 ? `No node has ${first}` : `${first} is on ${holders.join(', ')}`}.`,
     };
   }

@@ -1,4 +1,7 @@
-/** Watches the writes among the last requests of a run, which must succeed. `clients.ts` says in which runs there are any. */
+/**
+ * Watches the writes among the last requests of a run, which must succeed. `clients.ts` says in which runs there are
+ * any.
+ */
 import type { Moment } from '../../../kernel/observer.ts';
 import type { Micros, RequestId } from '../../../protocol.ts';
 import { typeIn } from '../node/protocol-message.ts';

@@ -1,7 +1,7 @@
 /**
- * The first messages that a node receives, and what it may receive before it has answered them. In Maelstrom, clients begin when all
- * nodes have started, so programs do not expect requests of clients earlier, nor messages that these cause. Such lines are held back.
- * But a node may need replies to start, and other nodes may need its replies to start.
+ * The first messages that a node receives, and what it may receive before it has answered them. In Maelstrom, clients
+ * begin when all nodes have started, so programs do not expect requests of clients earlier, nor messages that these
+ * cause. Such lines are held back. But a node may need replies to start, and other nodes may need its replies to start.
  */
 import { type Mistake, quoted } from '../node/mistake.ts';
 import { nodeName, TESTER } from '../names.ts';

@@ -205,7 +205,9 @@ class Inspector {
       clause: 'no-write',
       awaitedSince: this.healedAt,
       involves: [event],
-      message: `No node could complete "${typeIn(request)}". A client tried ${JSON.stringify(request)} ${span}, and there was no fault in this time.`,
+      message:
+        `No node could complete "${typeIn(request)}". ` +
+        `A client tried ${JSON.stringify(request)} ${span}, and there was no fault in this time.`,
       evidence: this.programs().map((each) => this.stateOf(each, request)),
     };
   }

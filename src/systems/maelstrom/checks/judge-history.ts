@@ -47,7 +47,8 @@ function judgeAt(recording: Recording, model: HistoryModelName, level: Transacti
 function findingOf({ anomalies, counterexample }: Verdict, level: string | null): Finding {
   const operations = counterexample?.operations ?? [];
   const [first] = anomalies;
-  // Each final read of a counter is an anomaly of its own. The message describes one, and an explanation only needs its answer.
+  // Each final read of a counter is an anomaly of its own. The message describes one, and an explanation only needs its
+  // answer.
   const events =
     first?.name === 'impossible value'
       ? first.operations.flatMap((i) => operations[i]?.answerLine ?? [])
@@ -65,5 +66,8 @@ function findingOf({ anomalies, counterexample }: Verdict, level: string | null)
 }
 
 function shown({ process, description, line, answerLine }: ShownOperation): string {
-  return `c${Math.max(0, process)}: ${description} (event ${line}${answerLine === null ? ', no answer' : ` to ${answerLine}`})`;
+  return (
+    `c${Math.max(0, process)}: ` +
+    `${description} (event ${line}${answerLine === null ? ', no answer' : ` to ${answerLine}`})`
+  );
 }

@@ -1,4 +1,7 @@
-/** Records the requests of clients as a history that the judges understand. The line of each entry is the number of its event. */
+/**
+ * Records the requests of clients as a history that the judges understand. The line of each entry is the number of its
+ * event.
+ */
 import { at } from '../../../base/assert.ts';
 import type { RecordedOperation, Recording } from '../../../history/formats/recording.ts';
 import type { Answer } from '../../../protocol.ts';

@@ -13,7 +13,9 @@ interface Outdated {
 export class ServiceAnswers {
   /** The events in which a service has answered. */
   private readonly events: number[] = [];
-  /** For each node, the keys whose last answer to this node came from an earlier state, with the event of this answer. */
+  /**
+   * For each node, the keys whose last answer to this node came from an earlier state, with the event of this answer.
+   */
   private readonly outdatedKeys = new Map<NodeId, Map<string, number>>();
   /** The requests of clients that a node answered while it had such a key. */
   private readonly byRequest = new Map<RequestId, Outdated>();
@@ -51,7 +53,10 @@ export class ServiceAnswers {
     return this.events.filter((event) => event >= first && event <= last);
   }
 
-  /** Adds a note if one of the answers that the finding involves came from a node whose last answer from seq-kv for a key was old. */
+  /**
+   * Adds a note if one of the answers that the finding involves came from a node whose last answer from seq-kv for a
+   * key was old.
+   */
   withOutdated(finding: Finding): Finding {
     const { evidence = [], involves = [] } = finding;
     const outdated = involves.flatMap((event) => this.byEvent.get(event) ?? []).at(-1);

@@ -60,7 +60,9 @@ export class ClientRequests {
         node,
         involves: [event],
         evidence: [`${nodeName(node)} answered ${quoted(line)}`],
-        message: `No node supports "${type}", which the workload ${workload} needs. Handle this request, or choose another workload with -w.`,
+        message:
+          `No node supports "${type}", which the workload ${workload} needs. ` +
+          'Handle this request, or choose another workload with -w.',
       };
     }
     return null;

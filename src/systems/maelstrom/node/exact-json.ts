@@ -1,6 +1,6 @@
 /**
- * JSON in which large integers keep all of their digits, because programs use them as unique ids. They become strings that start with
- * `\u0000#`.
+ * JSON in which large integers keep all of their digits, because programs use them as unique ids. They become strings
+ * that start with `\u0000#`.
  */
 import type { Json } from '../../../kernel/plan.ts';
 

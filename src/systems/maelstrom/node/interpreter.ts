@@ -62,7 +62,8 @@ export class Interpreter {
     const answer = answerOf(this.settings.workloadName, body, line);
     if ('clause' in answer) return { type: 'mistake', mistake: answer };
     if (!Number.isSafeInteger(request) || request <= 0) return { type: 'mistake', mistake: unaskedReply(line) };
-    // A client only tries the next node after a failure. For the last requests, it does not matter whether an attempt took effect.
+    // A client only tries the next node after a failure. For the last requests, it does not matter whether an attempt
+    // took effect.
     const triesNext = dest === TESTER && answer.type === 'unknown';
     return {
       type: 'answer',

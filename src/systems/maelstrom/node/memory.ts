@@ -1,7 +1,7 @@
 /**
- * The causes of what programs do, for explanations. They depend on the memory of the programs, which nobody can see. Messages of types
- * that come seldom, such as votes, usually change it for longer than others. So the last message of each such type that a node has
- * received counts as a cause of everything that it does later.
+ * The causes of what programs do, for explanations. They depend on the memory of the programs, which nobody can see.
+ * Messages of types that come seldom, such as votes, usually change it for longer than others. So the last message of
+ * each such type that a node has received counts as a cause of everything that it does later.
  */
 import type { Change } from '../../../kernel/trace.ts';
 import { Counts } from '../checks/counts.ts';

@@ -6,7 +6,10 @@ import type { MaelstromEffect } from '../vocabulary.ts';
 export class NodeEffects {
   /** The effects of this step. */
   private ofStep: MaelstromEffect[] = [];
-  /** Where the next effect goes. After a blocking write, this is the list of effects that follow when the write is durable. */
+  /**
+   * Where the next effect goes. After a blocking write, this is the list of effects that follow when the write is
+   * durable.
+   */
   private current = this.ofStep;
   private readonly syncs = new Map<number, () => void>();
   private lastSync = 0;

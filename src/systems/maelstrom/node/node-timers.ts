@@ -1,4 +1,6 @@
-/** The two timers of a node that runs a program: one wakes the process, and one writes its changed files to the disk. */
+/**
+ * The two timers of a node that runs a program: one wakes the process, and one writes its changed files to the disk.
+ */
 import type { Micros } from '../../../protocol.ts';
 import type { MaelstromEffect } from '../vocabulary.ts';
 

@@ -1,6 +1,6 @@
 /**
- * A node that runs a program. Messages and requests become lines on its standard input, and each line that it prints becomes a
- * message, an answer to a client, or a mistake.
+ * A node that runs a program. Messages and requests become lines on its standard input, and each line that it prints
+ * becomes a message, an answer to a client, or a mistake.
  */
 import type { FileRecord } from '../../../runtimes/files/files.ts';
 import { type MachineOwner, VirtualMachine } from '../../../runtimes/machine.ts';

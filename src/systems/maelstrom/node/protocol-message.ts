@@ -19,7 +19,9 @@ export function readMessage(line: string): ProtocolMessage | Mistake {
   } catch {
     return {
       clause: 'not-json',
-      text: `printed a line that is not JSON: ${quoted(line)}. Only messages go to standard output; print notes to standard error`,
+      text:
+        `printed a line that is not JSON: ${quoted(line)}. Only messages go to standard output; ` +
+        'print notes to standard error',
     };
   }
   const wrong = (what: string): Mistake => ({

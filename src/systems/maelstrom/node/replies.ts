@@ -22,14 +22,16 @@ export function answerOf(workload: WorkloadName, body: JsonObject, line: string)
     return isDefiniteError(code)
       ? {
           type: 'fail',
-          reason: `error ${code}, ${errorName(code) ?? ''}${typeof text === 'string' && text !== '' ? `: ${text}` : ''}`,
+          reason:
+            `error ${code}, ` + `${errorName(code) ?? ''}${typeof text === 'string' && text !== '' ? `: ${text}` : ''}`,
         }
       : { type: 'unknown' };
   }
   const members = Object.hasOwn(replies, type) ? replies[type] : undefined;
   if (members === undefined)
     return wrong(
-      `answered with ${type === '' ? 'no type' : `the type "${type}"`}, but clients of ${workload} expect ${Object.keys(replies).join(', ')} or error`,
+      `answered with ${type === '' ? 'no type' : `the type "${type}"`}, ` +
+        `but clients of ${workload} expect ${Object.keys(replies).join(', ')} or error`,
     );
   const missing = Object.entries(members).find(([member, kind]) => !isOfType(body[member], kind));
   if (missing !== undefined)

@@ -1,6 +1,6 @@
 /**
- * A key-value store that loses writes. It has several copies, and each request uses any of them. The copies exchange their values from
- * time to time, and keep the one with the higher timestamp.
+ * A key-value store that loses writes. It has several copies, and each request uses any of them. The copies exchange
+ * their values from time to time, and keep the one with the higher timestamp.
  */
 import { at } from '../../../base/assert.ts';
 import type { Json } from '../../../kernel/plan.ts';

@@ -1,7 +1,7 @@
 /**
- * A sequentially consistent key-value store. Each change creates a new version of the whole store. A request that changes nothing can
- * be executed in an earlier version, but not in one before the client's last request. So there is one order of all requests
- * that keeps the order of each client.
+ * A sequentially consistent key-value store. Each change creates a new version of the whole store. A request that
+ * changes nothing can be executed in an earlier version, but not in one before the client's last request. So there is
+ * one order of all requests that keeps the order of each client.
  */
 import { getOrAdd } from '../../../base/maps.ts';
 import type { Json } from '../../../kernel/plan.ts';

@@ -97,7 +97,8 @@ function clientOf(client: number, readPpm: number, keys: number): RequestScript 
     answered({ type }, reply) {
       if (type === 'list_committed_offsets') {
         const committed = isObject(reply['offsets']) ? reply['offsets'] : {};
-        // Like Maelstrom, reads the committed message again. Programs may return 0 for a log without messages, which has no offset 1.
+        // Like Maelstrom, reads the committed message again. Programs may return 0 for a log without messages, which
+        // has no offset 1.
         for (const key of names) next.set(key, typeof committed[key] === 'number' ? committed[key] : 0);
       } else if (type === 'poll' && isObject(reply['msgs'])) {
         for (const [key, pairs] of Object.entries(reply['msgs'])) {

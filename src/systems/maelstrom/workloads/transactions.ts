@@ -49,7 +49,8 @@ function transactions(write: 'append' | 'w', unwritten: Data = null): Omit<Maels
       const [asked, told] = [stepsOf(dataOfJson(txn)), stepsOf(dataOfJson(completed))];
       return asked === told
         ? null
-        : `the reply must contain the steps of the request: ${JSON.stringify(txn)}, but has ${JSON.stringify(completed)}`;
+        : 'the reply must contain the steps of the request: ' +
+            `${JSON.stringify(txn)}, but has ${JSON.stringify(completed)}`;
     },
   };
 }

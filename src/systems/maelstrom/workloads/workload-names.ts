@@ -1,4 +1,7 @@
-/** The names of Maelstrom's workloads. They are separate, so that the command line can use them without loading the workloads. */
+/**
+ * The names of Maelstrom's workloads. They are separate, so that the command line can use them without loading the
+ * workloads.
+ */
 
 export const WORKLOAD_NAMES = [
   'echo',

@@ -1,4 +1,7 @@
-/** The interface of a workload: what clients request, which replies they accept, and how the operations are judged. Types only. */
+/**
+ * The interface of a workload: what clients request, which replies they accept, and how the operations are judged.
+ * Types only.
+ */
 import type { Data } from '../../../history/formats/data.ts';
 import type { RecordedOperation } from '../../../history/formats/recording.ts';
 import type { HistoryModelName } from '../../../history/verdicts/model-names.ts';
@@ -11,17 +14,22 @@ export interface MaelstromWorkload {
   readonly description: string;
   /** The types of successful replies, each with the members that it must have. */
   readonly replies: { readonly [type: string]: { readonly [member: string]: MemberType } };
-  /** Whether the error "key does not exist" is the result of a read. Absent: it is a failure, like other definite errors. */
+  /**
+   * Whether the error "key does not exist" is the result of a read. Absent: it is a failure, like other definite
+   * errors.
+   */
   readonly hasMissingKeys?: boolean;
   readonly client: (client: number, mix: Mix) => RequestScript;
   /** What is requested at the end of a run, and must be answered. */
   readonly finalRequests: readonly JsonObject[];
-  /** Whether each node must answer these requests. If not, one of them is enough, because others may not be the leader. */
+  /**
+   * Whether each node must answer these requests. If not, one of them is enough, because others may not be the leader.
+   */
   readonly eachNodeAnswers: boolean;
   /**
-   * What one node must complete after the faults, in this order, if the requests of clients with one of these types have never succeeded.
-   * They are repeated until they succeed, so the model must accept a history in which they took effect any number of times.
-   * Absent: the workload has no writes.
+   * What one node must complete after the faults, in this order, if the requests of clients with one of these types
+   * have never succeeded. They are repeated until they succeed, so the model must accept a history in which they took
+   * effect any number of times. Absent: the workload has no writes.
    */
   readonly finalWrites?: readonly JsonObject[];
   /** Whether a request only reads, although it has the type of a write. Absent: none does. */

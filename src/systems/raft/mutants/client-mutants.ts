@@ -66,7 +66,8 @@ export const clientMutants = sharing({ area: 'reads-clients-transfer' }, [
     id: 'lease-drift',
     difficulty: 'medium',
     explanation:
-      'A leader starts its lease when replies arrive instead of when it sent the requests, and makes no allowance for clock drift.',
+      'A leader starts its lease when replies arrive instead of when it sent the requests, ' +
+      'and makes no allowance for clock drift.',
     source: 'dissertation §6.4.1',
     profile: 'reads',
     needs: { features: ['leases'], faults: ['drift'] },
@@ -85,7 +86,8 @@ export const clientMutants = sharing({ area: 'reads-clients-transfer' }, [
     id: 'lease-stops-for-disk',
     difficulty: 'hard',
     explanation:
-      'A leader measures its lease in ticks, and misses the ticks during which a write blocks it. It notices one long pause, but not several short ones.',
+      'A leader measures its lease in ticks, and misses the ticks during which a write blocks it. ' +
+      'It notices one long pause, but not several short ones.',
     source: 'dissertation §6.4.1',
     profile: 'blocking-disks',
     needs: { features: ['leases'], faults: ['blocking-disk'] },
@@ -118,7 +120,8 @@ export const clientMutants = sharing({ area: 'reads-clients-transfer' }, [
     id: 'dedupe-at-proposal',
     difficulty: 'medium',
     explanation:
-      'A leader looks for repeated operations only before it appends them. The first attempt may still be in the log unapplied, so both take effect.',
+      'A leader looks for repeated operations only before it appends them. ' +
+      'The first attempt may still be in the log unapplied, so both take effect.',
     source: 'dissertation §6.3',
     profile: 'sessions',
     needs: { features: ['sessions'] },
@@ -149,7 +152,8 @@ export const clientMutants = sharing({ area: 'reads-clients-transfer' }, [
     id: 'transfer-no-catchup',
     difficulty: 'medium',
     explanation:
-      'A leader transfers its leadership immediately to a node that lacks committed entries and cannot win the election. It also keeps accepting writes.',
+      'A leader transfers its leadership immediately to a node that lacks committed entries ' +
+      'and cannot win the election. It also keeps accepting writes.',
     source: 'dissertation §3.10, steps 1 and 2',
     profile: 'transfers',
     needs: { features: ['transfer'] },
@@ -183,7 +187,10 @@ export const clientMutants = sharing({ area: 'reads-clients-transfer' }, [
   },
 ]);
 
-/** After a write, the clock of a leader advances by at most one heartbeat interval, unless a whole election timeout has passed. */
+/**
+ * After a write, the clock of a leader advances by at most one heartbeat interval, unless a whole election timeout has
+ * passed.
+ */
 function missTicksDuringWrites(): Around {
   const clocks = new WeakMap<RaftState, { missedUs: Micros; isWriting: boolean }>();
   return (state, event, step, tookEffect) => {

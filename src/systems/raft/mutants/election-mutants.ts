@@ -19,7 +19,8 @@ export const electionMutants = sharing({ area: 'election' }, [
     id: 'vote-reply-before-sync',
     difficulty: 'medium',
     explanation:
-      'A node grants its vote before the vote is durable. It then crashes and votes for another candidate in the same term.',
+      'A node grants its vote before the vote is durable. ' +
+      'It then crashes and votes for another candidate in the same term.',
     source: 'Raft Fig. 2, "updated on stable storage before responding to RPCs"',
     profile: 'crashes',
     needs: { faults: ['crash'] },
@@ -29,7 +30,8 @@ export const electionMutants = sharing({ area: 'election' }, [
     id: 'self-vote-unrecorded',
     difficulty: 'easy',
     explanation:
-      'A candidate counts its own vote without recording it, so it can also vote for another candidate in the same term.',
+      'A candidate counts its own vote without recording it, ' +
+      'so it can also vote for another candidate in the same term.',
     source: 'Raft §5.2, "votes for itself"',
     profile: 'elections',
     around: (state, event, step, tookEffect) => {
@@ -59,7 +61,8 @@ export const electionMutants = sharing({ area: 'election' }, [
     id: 'quorum-even-off-by-one',
     difficulty: 'easy',
     explanation:
-      'In a cluster with an even number of nodes, half of the nodes count as a majority. Each half can then elect its own leader.',
+      'In a cluster with an even number of nodes, half of the nodes count as a majority. ' +
+      'Each half can then elect its own leader.',
     source: 'Raft §5.2, "a majority of the servers"',
     rules: { quorum: (voters) => Math.ceil(voters / 2) },
   },
@@ -81,7 +84,8 @@ export const electionMutants = sharing({ area: 'election' }, [
     id: 'no-stickiness',
     difficulty: 'easy',
     explanation:
-      'A node grants votes and pre-votes although it still hears from a leader. A node that cannot reach the leader can then depose it.',
+      'A node grants votes and pre-votes although it still hears from a leader. ' +
+      'A node that cannot reach the leader can then depose it.',
     source: 'dissertation §4.2.3',
     profile: 'partitions',
     needs: { faults: ['partition', 'one-way-cut', 'clog'] },
@@ -117,7 +121,8 @@ export const electionMutants = sharing({ area: 'election' }, [
     id: 'uptodate-length',
     difficulty: 'medium',
     explanation:
-      'A voter prefers the longer log to the one with the later last term, so a deposed leader with a long log can win over committed entries.',
+      'A voter prefers the longer log to the one with the later last term, ' +
+      'so a deposed leader with a long log can win over committed entries.',
     source: 'Raft §5.4.1, "the log with the later term is more up-to-date"',
     profile: 'elections',
     needs: { faults: ['crash', 'pause', 'partition', 'one-way-cut', 'clog'] },
@@ -156,7 +161,8 @@ export const electionMutants = sharing({ area: 'election' }, [
     id: 'timer-any-vote',
     difficulty: 'medium',
     explanation:
-      'A node restarts its election timer even when it denies a vote. Candidates that cannot win then keep other nodes from standing for election.',
+      'A node restarts its election timer even when it denies a vote. ' +
+      'Candidates that cannot win then keep other nodes from standing for election.',
     source: 'Raft Fig. 2, Rules for Followers: "or granting vote to candidate"',
     profile: 'elections',
     needs: { faults: ['partition', 'one-way-cut', 'clog'] },
@@ -175,7 +181,8 @@ export const electionMutants = sharing({ area: 'election' }, [
     id: 'prevote-no-checkquorum',
     difficulty: 'medium',
     explanation:
-      'A leader that cannot reach a majority does not step down. Nodes that still hear from it refuse to vote for a candidate that could reach one.',
+      'A leader that cannot reach a majority does not step down. ' +
+      'Nodes that still hear from it refuse to vote for a candidate that could reach one.',
     source: 'dissertation §6.2; Howard & Abraham 2020',
     profile: 'partitions',
     needs: { faults: ['partition', 'one-way-cut', 'clog'] },
@@ -186,7 +193,8 @@ export const electionMutants = sharing({ area: 'election' }, [
     id: 'prevote-term-silent',
     difficulty: 'hard',
     explanation:
-      'A node that is refused a pre-vote does not learn of the later term. It keeps asking for pre-votes for a term that is already over.',
+      'A node that is refused a pre-vote does not learn of the later term. ' +
+      'It keeps asking for pre-votes for a term that is already over.',
     source: 'dissertation §9.6; Raft §5.1',
     profile: 'attacks',
     needs: { faults: ['crash', 'pause', 'partition', 'one-way-cut', 'clog'] },

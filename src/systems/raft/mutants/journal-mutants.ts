@@ -25,7 +25,8 @@ export const journalMutants = sharing({ area: 'snapshot-and-storage' }, [
     area: 'membership',
     difficulty: 'medium',
     explanation:
-      'After a torn write at the end of its journal, a node starts with an empty state under its old ID, and breaks the promises that it has forgotten.',
+      'After a torn write at the end of its journal, a node starts with an empty state under its old ID, ' +
+      'and breaks the promises that it has forgotten.',
     source: 'Raft §5.4.3, Fig. 2, "Persistent state on all servers"',
     profile: 'crashes',
     needs: { faults: ['torn-write'] },
@@ -35,7 +36,8 @@ export const journalMutants = sharing({ area: 'snapshot-and-storage' }, [
     id: 'truncate-front',
     difficulty: 'hard',
     explanation:
-      'A follower removes conflicting entries starting with the first one. After a crash in between, the others are still there, at indexes that were never theirs.',
+      'A follower removes conflicting entries starting with the first one. ' +
+      'After a crash in between, the others are still there, at indexes that were never theirs.',
     source: 'Raft §5.3, "and all that follow it"',
     profile: 'crashes',
     needs: { faults: ['crash'] },
@@ -46,7 +48,8 @@ export const journalMutants = sharing({ area: 'snapshot-and-storage' }, [
     id: 'gap-closed-up',
     difficulty: 'medium',
     explanation:
-      'If a crash has destroyed one record of the journal but not the later ones, a node skips the gap. The later entries move to indexes that were never theirs.',
+      'If a crash has destroyed one record of the journal but not the later ones, a node skips the gap. ' +
+      'The later entries move to indexes that were never theirs.',
     source: 'Raft §5.3, Fig. 2, "Persistent state on all servers"',
     profile: 'crashes',
     needs: { faults: ['lost-write'] },
@@ -56,7 +59,8 @@ export const journalMutants = sharing({ area: 'snapshot-and-storage' }, [
     id: 'gap-refused',
     difficulty: 'easy',
     explanation:
-      'A node takes a damaged record for a failed disk unless it is the last one. So it never starts again after a crash that has left a gap among records that were not durable.',
+      'A node takes a damaged record for a failed disk unless it is the last one. ' +
+      'So it never starts again after a crash that has left a gap among records that were not durable.',
     source: 'Raft §2; Fig. 2, "Persistent state on all servers"',
     profile: 'crashes',
     needs: { faults: ['lost-write'] },
@@ -70,7 +74,8 @@ export const journalMutants = sharing({ area: 'snapshot-and-storage' }, [
     id: 'log-rewritten',
     difficulty: 'medium',
     explanation:
-      'To trim its log, a node deletes it and then writes the remaining entries again. A crash between the two writes loses entries that the node has acknowledged.',
+      'To trim its log, a node deletes it and then writes the remaining entries again. ' +
+      'A crash between the two writes loses entries that the node has acknowledged.',
     source: 'Raft §7; Fig. 2, "Persistent state on all servers"',
     profile: 'snapshots',
     needs: { features: ['snapshots'] },

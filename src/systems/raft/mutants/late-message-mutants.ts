@@ -16,7 +16,8 @@ export const lateMessageMutants = sharing({ area: 'reads-clients-transfer' }, [
     area: 'replication',
     difficulty: 'medium',
     explanation:
-      'A leader counts acknowledgements that belong to an earlier term. The follower may have overwritten these entries since.',
+      'A leader counts acknowledgements that belong to an earlier term. ' +
+      'The follower may have overwritten these entries since.',
     source: 'Raft §5.3; raft.tla DropStaleResponse',
     profile: 'elections',
     needs: { faults: ['clog', 'heavy-tail', 'pause'] },
@@ -27,7 +28,8 @@ export const lateMessageMutants = sharing({ area: 'reads-clients-transfer' }, [
     area: 'replication',
     difficulty: 'medium',
     explanation:
-      'A follower commits its entries up to the commit index in a heartbeat, although its log does not match that of the leader.',
+      'A follower commits its entries up to the commit index in a heartbeat, ' +
+      'although its log does not match that of the leader.',
     source: 'Raft Fig. 2, AppendEntries 2 and 5',
     needs: { faults: ['crash', 'partition', 'one-way-cut', 'clog', 'loss'] },
     around: (state, event, step, tookEffect) => {
@@ -47,7 +49,8 @@ export const lateMessageMutants = sharing({ area: 'reads-clients-transfer' }, [
     id: 'takes-over-in-old-term',
     difficulty: 'medium',
     explanation:
-      'A node that is asked to take over the leadership starts an election in the term after that of the request. If the request is late, it may have voted in this term before.',
+      'A node that is asked to take over the leadership starts an election in the term after that of the request. ' +
+      'If the request is late, it may have voted in this term before.',
     source: 'dissertation §3.10; Raft §5.2',
     profile: 'transfers',
     needs: { features: ['transfer'], faults: ['clog', 'heavy-tail', 'pause'] },
@@ -66,7 +69,8 @@ export const lateMessageMutants = sharing({ area: 'reads-clients-transfer' }, [
     id: 'lease-after-handover',
     difficulty: 'medium',
     explanation:
-      'A leader relies on its lease although it has asked another node to take over. Voters do not wait for the end of the lease in this case.',
+      'A leader relies on its lease although it has asked another node to take over. ' +
+      'Voters do not wait for the end of the lease in this case.',
     source: 'dissertation §6.4.1, §3.10',
     profile: 'reads',
     needs: { features: ['leases', 'transfer'] },
@@ -76,7 +80,8 @@ export const lateMessageMutants = sharing({ area: 'reads-clients-transfer' }, [
     id: 'read-asked-again',
     difficulty: 'hard',
     explanation:
-      'A leader recognises a repeated read by its identity, and takes late replies to the first attempt for replies to the second one. They also seem to confirm the reads in between.',
+      'A leader recognises a repeated read by its identity, and takes late replies to the first attempt ' +
+      'for replies to the second one. They also seem to confirm the reads in between.',
     source: 'dissertation §6.4, step 3',
     profile: 'reads',
     needs: { features: ['reads'], faults: ['clog', 'partition', 'pause', 'heavy-tail'] },
@@ -99,7 +104,8 @@ export const lateMessageMutants = sharing({ area: 'reads-clients-transfer' }, [
     id: 'gives-in-to-retries',
     difficulty: 'medium',
     explanation:
-      'A leader that gets no confirmation for a read answers it from its own state after the client has repeated it several times.',
+      'A leader that gets no confirmation for a read answers it from its own state ' +
+      'after the client has repeated it several times.',
     source: 'dissertation §6.4, step 3; §6.2',
     profile: 'reads',
     needs: { features: ['reads'], faults: ['clog', 'partition'] },
@@ -118,7 +124,8 @@ export const lateMessageMutants = sharing({ area: 'reads-clients-transfer' }, [
     id: 'late-copy-executed',
     difficulty: 'medium',
     explanation:
-      'A session forgets an operation when the client has its answer. A copy of the request that arrives after that is executed again.',
+      'A session forgets an operation when the client has its answer. ' +
+      'A copy of the request that arrives after that is executed again.',
     source: 'dissertation §6.3',
     profile: 'sessions',
     needs: { features: ['sessions'], faults: ['client-duplication'] },
@@ -133,7 +140,8 @@ export const lateMessageMutants = sharing({ area: 'reads-clients-transfer' }, [
     id: 'repeat-answered-early',
     difficulty: 'medium',
     explanation:
-      'A leader answers a repeated operation as soon as the first attempt is in its log, although that entry may never be committed.',
+      'A leader answers a repeated operation as soon as the first attempt is in its log, ' +
+      'although that entry may never be committed.',
     source: 'dissertation §6.3; Raft §8',
     profile: 'sessions',
     needs: { features: ['sessions'] },

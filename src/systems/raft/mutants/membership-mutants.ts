@@ -8,7 +8,8 @@ export const membershipMutants = sharing({ area: 'membership', profile: 'members
     id: 'single-no-term-commit',
     difficulty: 'very hard',
     explanation:
-      'A leader changes the membership before it has committed an entry of its own term. This is the Raft bug that was published in 2015.',
+      'A leader changes the membership before it has committed an entry of its own term. ' +
+      'This is the Raft bug that was published in 2015.',
     source: 'dissertation §4.1, erratum of 2015',
     needs: { features: ['membership'], faults: ['crash', 'partition'], sizes: [2, 4, 6] },
     rules: { hasCommittedInTerm: () => true },
@@ -17,7 +18,8 @@ export const membershipMutants = sharing({ area: 'membership', profile: 'members
     id: 'two-pending',
     difficulty: 'hard',
     explanation:
-      'A leader starts a second membership change before the first one is committed. The majorities of the two may not overlap.',
+      'A leader starts a second membership change before the first one is committed. ' +
+      'The majorities of the two may not overlap.',
     source: 'dissertation §4.1',
     needs: { features: ['membership'], faults: ['crash', 'partition'] },
     rules: { isChangeInProgress: () => false },
@@ -34,7 +36,8 @@ export const membershipMutants = sharing({ area: 'membership', profile: 'members
     id: 'joint-union',
     difficulty: 'hard',
     explanation:
-      'In a joint configuration, a majority of the old and new voters together is enough, instead of a majority of each group.',
+      'In a joint configuration, a majority of the old and new voters together is enough, ' +
+      'instead of a majority of each group.',
     source: 'Raft §6; dissertation §4.3',
     needs: { features: ['membership'], faults: ['crash', 'partition'] },
     rules: { voterSets: ({ voters, oldVoters }) => [[...new Set([...voters, ...(oldVoters ?? [])])]] },
@@ -51,7 +54,8 @@ export const membershipMutants = sharing({ area: 'membership', profile: 'members
     id: 'config-at-apply',
     difficulty: 'hard',
     explanation:
-      'A node uses a new configuration only after it has applied it, while other nodes already use it to elect and commit.',
+      'A node uses a new configuration only after it has applied it, ' +
+      'while other nodes already use it to elect and commit.',
     source: 'Raft §6, "regardless of whether the entry is committed"',
     needs: { features: ['membership'] },
     rules: {

@@ -13,7 +13,8 @@ export const pipelineMutants = sharing({ area: 'replication' }, [
     id: 'stale-nack',
     difficulty: 'medium',
     explanation:
-      'A leader acts on a late rejection and moves nextIndex back to entries that the follower has already acknowledged, or even before the first entry.',
+      'A leader acts on a late rejection and moves nextIndex back to entries ' +
+      'that the follower has already acknowledged, or even before the first entry.',
     source: 'Raft §5.3; raft.tla HandleAppendEntriesResponse',
     profile: 'elections',
     rules: {
@@ -42,7 +43,8 @@ export const pipelineMutants = sharing({ area: 'replication' }, [
     id: 'no-noop',
     difficulty: 'medium',
     explanation:
-      'A new leader appends no entry of its own. It cannot commit the entries of earlier terms until a client writes, so clients that only read wait forever.',
+      'A new leader appends no entry of its own. ' +
+      'It cannot commit the entries of earlier terms until a client writes, so clients that only read wait forever.',
     source: 'Raft §8; dissertation §6.4',
     profile: 'elections',
     rules: { appendsNoOp: () => false },
@@ -51,7 +53,8 @@ export const pipelineMutants = sharing({ area: 'replication' }, [
     id: 'async-append-aba',
     difficulty: 'very hard',
     explanation:
-      'A follower confuses the completed write of an overwritten entry with that of the entry now at the same index. It then acknowledges an entry that is not on its disk.',
+      'A follower confuses the completed write of an overwritten entry with that ' +
+      'of the entry now at the same index. It then acknowledges an entry that is not on its disk.',
     source: 'Raft Fig. 2, "updated on stable storage before responding to RPCs"; dissertation §10.2.1',
     needs: { faults: ['crash'] },
     around: (state, event, step, tookEffect) =>

@@ -11,7 +11,8 @@ export const replicationMutants = sharing({ area: 'replication' }, [
     id: 'commit-prior-term',
     difficulty: 'hard',
     explanation:
-      'A leader commits an entry of an earlier term by counting its copies. A later leader can still overwrite that entry.',
+      'A leader commits an entry of an earlier term by counting its copies. ' +
+      'A later leader can still overwrite that entry.',
     source: 'Raft §5.4.2, Fig. 8',
     profile: 'attacks',
     needs: { faults: ['crash', 'pause', 'partition', 'one-way-cut', 'clog'] },
@@ -21,7 +22,8 @@ export const replicationMutants = sharing({ area: 'replication' }, [
     id: 'truncate-always',
     difficulty: 'easy',
     explanation:
-      'A follower truncates its log after the entries of every request. A late request then removes entries that the follower has already acknowledged.',
+      'A follower truncates its log after the entries of every request. ' +
+      'A late request then removes entries that the follower has already acknowledged.',
     source: 'Raft Fig. 2, AppendEntries 3: "If an existing entry conflicts"',
     rules: { findConflict: (log, { prevLogIndex }) => (prevLogIndex < log.lastIndex ? prevLogIndex + 1 : 0) },
   },
@@ -44,7 +46,8 @@ export const replicationMutants = sharing({ area: 'replication' }, [
     id: 'commit-no-min',
     difficulty: 'medium',
     explanation:
-      "A follower commits everything up to the leader's commit index that is in its own log, although its last entries may come from an earlier leader.",
+      "A follower commits everything up to the leader's commit index that is in its own log, " +
+      'although its last entries may come from an earlier leader.',
     source: 'Raft Fig. 2, AppendEntries 5: "min(leaderCommit, index of last new entry)"',
     needs: { faults: ['partition', 'one-way-cut', 'clog', 'crash', 'pause'] },
     rules: {
@@ -56,7 +59,8 @@ export const replicationMutants = sharing({ area: 'replication' }, [
     id: 'match-from-next',
     difficulty: 'medium',
     explanation:
-      'After any successful reply, a leader assumes that the follower has stored everything sent so far, instead of using the match index in the reply.',
+      'After any successful reply, a leader assumes that the follower has stored everything sent so far, ' +
+      'instead of using the match index in the reply.',
     source: 'Raft §5.3; raft.tla HandleAppendEntriesResponse: mmatchIndex',
     rules: { matchIndexOnSuccess: (progress) => Math.max(progress.matchIndex, progress.nextIndex - 1) },
   },
@@ -90,7 +94,8 @@ export const replicationMutants = sharing({ area: 'replication' }, [
     id: 'prevterm-unchecked',
     difficulty: 'easy',
     explanation:
-      'A follower checks that it has an entry at the index before the new ones, but not that this entry has the right term.',
+      'A follower checks that it has an entry at the index before the new ones, ' +
+      'but not that this entry has the right term.',
     source: 'Raft §5.3; Fig. 2, AppendEntries 2: "whose term matches prevLogTerm"',
     profile: 'attacks',
     needs: { faults: ['crash', 'pause', 'partition', 'one-way-cut', 'clog'] },
@@ -100,7 +105,8 @@ export const replicationMutants = sharing({ area: 'replication' }, [
     id: 'commit-regress',
     difficulty: 'easy',
     explanation:
-      "A late message moves a node's commit index back. Replies to reads then state a position that is too low, and the client's next read may return older data.",
+      "A late message moves a node's commit index back. " +
+      "Replies to reads then state a position that is too low, and the client's next read may return older data.",
     source: 'Raft Fig. 2, AppendEntries 5: "If leaderCommit > commitIndex"; dissertation §6.4',
     profile: 'reads',
     needs: { features: ['reads'] },
@@ -117,16 +123,19 @@ export const replicationMutants = sharing({ area: 'replication' }, [
     id: 'entry-of-an-old-term',
     difficulty: 'easy',
     explanation:
-      'A leader gives new entries the term of the previous entry instead of its own. Two leaders can then create different entries with the same index and term.',
+      'A leader gives new entries the term of the previous entry instead of its own. ' +
+      'Two leaders can then create different entries with the same index and term.',
     source:
-      'Raft §5.3, "each log entry also has an integer index" and "the term number when the entry was received by the leader"',
+      'Raft §5.3, "each log entry also has an integer index" and "the term number ' +
+      'when the entry was received by the leader"',
     rules: { newEntryTerm: ({ log, currentTerm }) => log.lastTerm || currentTerm },
   },
   {
     id: 'match-regress',
     difficulty: 'medium',
     explanation:
-      'A late reply lowers the match index that a leader has recorded for a follower, and with it the commit index that reads use. Reads then miss committed writes.',
+      'A late reply lowers the match index that a leader has recorded for a follower, ' +
+      'and with it the commit index that reads use. Reads then miss committed writes.',
     source: 'Raft Fig. 2, matchIndex: "increases monotonically"; dissertation §6.4, step 2',
     profile: 'reads',
     needs: { features: ['reads'] },

@@ -24,7 +24,8 @@ export const silenceMutants = sharing({ area: 'election' }, [
     id: 'old-leader-resets-timer',
     difficulty: 'medium',
     explanation:
-      'A node restarts its election timer when it hears from a deposed leader. If that leader never learns of the new term, nobody starts another election.',
+      'A node restarts its election timer when it hears from a deposed leader. ' +
+      'If that leader never learns of the new term, nobody starts another election.',
     source: 'Raft Fig. 2, Rules for Followers: "AppendEntries RPC from current leader"',
     profile: 'elections',
     needs: { faults: ['one-way-cut', 'clog'] },
@@ -51,7 +52,8 @@ export const silenceMutants = sharing({ area: 'election' }, [
     area: 'replication',
     difficulty: 'medium',
     explanation:
-      'A leader looks for new commits only when a follower replies. A leader without followers therefore never commits anything.',
+      'A leader looks for new commits only when a follower replies. ' +
+      'A leader without followers therefore never commits anything.',
     source: 'Raft Fig. 2, Rules for Leaders: "If there exists an N such that N > commitIndex"',
     profile: 'membership',
     needs: { sizes: [1] },
@@ -102,7 +104,8 @@ export const silenceMutants = sharing({ area: 'election' }, [
     area: 'reads-clients-transfer',
     difficulty: 'medium',
     explanation:
-      'The vote requests after a transfer do not say that the leader has asked for them. Voters that hear from the leader ignore them, so the target loses.',
+      'The vote requests after a transfer do not say that the leader has asked for them. ' +
+      'Voters that hear from the leader ignore them, so the target loses.',
     source: 'dissertation §4.2.3',
     profile: 'transfers',
     needs: { features: ['transfer', 'checkQuorum'] },

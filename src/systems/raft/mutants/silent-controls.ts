@@ -14,7 +14,8 @@ export const silentControls: readonly SilentControl[] = [
   {
     id: 'commit-index-restarts-low',
     explanation:
-      "After a crash, a node's commit index starts at its snapshot again, although the node has applied later entries before.",
+      "After a crash, a node's commit index starts at its snapshot again, " +
+      'although the node has applied later entries before.',
     source: 'Raft Fig. 2, volatile state: commitIndex',
     shownBy: 'commit-index-restarted-low',
   },

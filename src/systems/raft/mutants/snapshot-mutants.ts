@@ -27,7 +27,8 @@ export const snapshotMutants = sharing({ area: 'snapshot-and-storage' }, [
     id: 'snap-no-config',
     difficulty: 'medium',
     explanation:
-      'A snapshot of a joint configuration contains only the new voters, so one majority is enough where two are required.',
+      'A snapshot of a joint configuration contains only the new voters, ' +
+      'so one majority is enough where two are required.',
     source: 'Raft §7, "the latest configuration in the log as of last included index"',
     profile: 'snapshots',
     needs: { features: ['snapshots', 'membership'] },
@@ -60,7 +61,8 @@ export const snapshotMutants = sharing({ area: 'snapshot-and-storage' }, [
     id: 'snap-log-nonatomic',
     difficulty: 'medium',
     explanation:
-      'After a crash between writing a snapshot and trimming the log, a node applies the entries of the snapshot a second time.',
+      'After a crash between writing a snapshot and trimming the log, ' +
+      'a node applies the entries of the snapshot a second time.',
     source: 'Raft §7; dissertation §5.1.1',
     profile: 'snapshots',
     needs: { features: ['snapshots'], faults: ['crash'] },
@@ -70,7 +72,8 @@ export const snapshotMutants = sharing({ area: 'snapshot-and-storage' }, [
     id: 'snap-chunk-stuck',
     difficulty: 'medium',
     explanation:
-      'A leader never resends an earlier chunk of a snapshot, so a follower that lost its chunks in a crash waits forever.',
+      'A leader never resends an earlier chunk of a snapshot, ' +
+      'so a follower that lost its chunks in a crash waits forever.',
     source: 'Raft Fig. 13',
     profile: 'snapshots',
     needs: { features: ['snapshots'], faults: ['crash'] },
@@ -80,7 +83,8 @@ export const snapshotMutants = sharing({ area: 'snapshot-and-storage' }, [
     id: 'snap-never-sent',
     difficulty: 'medium',
     explanation:
-      'A leader whose whole log is compacted sends neither entries nor the snapshot, so a follower that lags behind waits forever.',
+      'A leader whose whole log is compacted sends neither entries nor the snapshot, ' +
+      'so a follower that lags behind waits forever.',
     source: 'Raft §7, "the leader must occasionally send snapshots to followers that lag behind"',
     // With fewer snapshots, the next write would help the follower.
     settings: { snapshotEntries: 1 },
@@ -94,7 +98,8 @@ export const snapshotMutants = sharing({ area: 'snapshot-and-storage' }, [
     id: 'heartbeat-cancels-snapshot',
     difficulty: 'medium',
     explanation:
-      'A follower loads a snapshot in the background, and gives up if a heartbeat arrives meanwhile. The leader sends a heartbeat right after the snapshot, so on an ordered link the follower always gives up.',
+      'A follower loads a snapshot in the background, and gives up if a heartbeat arrives meanwhile. ' +
+      'The leader sends a heartbeat right after the snapshot, so on an ordered link the follower always gives up.',
     source: 'Raft Fig. 13; dissertation §5.1',
     profile: 'snapshots',
     // With several chunks, later heartbeats would cancel some of them on any link.
@@ -107,7 +112,8 @@ export const snapshotMutants = sharing({ area: 'snapshot-and-storage' }, [
     area: 'replication',
     difficulty: 'hard',
     explanation:
-      'If a follower lacks only the last compacted entry, the leader sends it an empty AppendEntries message instead of the snapshot.',
+      'If a follower lacks only the last compacted entry, ' +
+      'the leader sends it an empty AppendEntries message instead of the snapshot.',
     source: 'Raft §7; Fig. 13',
     profile: 'snapshots',
     needs: { features: ['snapshots'] },
@@ -118,7 +124,8 @@ export const snapshotMutants = sharing({ area: 'snapshot-and-storage' }, [
     area: 'replication',
     difficulty: 'medium',
     explanation:
-      'A follower accepts every request that starts at the beginning of the log. If its own log is compacted, a late first request appends old entries after newer ones.',
+      'A follower accepts every request that starts at the beginning of the log. ' +
+      'If its own log is compacted, a late first request appends old entries after newer ones.',
     source: 'Raft §5.3, Fig. 2, AppendEntries 2 and 4; §7',
     // With fewer snapshots or heartbeats, the first message is rarely late enough.
     settings: { snapshotEntries: 1, heartbeatUs: 5_000 },

@@ -8,7 +8,10 @@ import type { Channel } from '../../../../src/runtimes/binary-interface/channel.
 import { foreignLibrary } from '../../../../src/systems/library/binary/foreign-library.ts';
 import { EFFECT, EVENT, RequestWriter, WIRE_VERSION } from '../../../../src/runtimes/binary-interface/wire.ts';
 
-/** A library whose nodes only count their starts, as a value on their disks. `requests` gets the event `start` of each node. */
+/**
+ * A library whose nodes only count their starts, as a value on their disks. `requests` gets the event `start` of each
+ * node.
+ */
 function counting(requests: Uint8Array[], describeMore: (answer: RequestWriter) => void = () => {}): Channel {
   return {
     life: 1,

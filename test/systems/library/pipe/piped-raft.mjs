@@ -1,5 +1,5 @@
-// Connects the Raft of examples/libraries/javascript by lines of JSON. The argument selects what the program does wrong, in clusters of
-// five nodes, when one of them becomes a candidate.
+// Connects the Raft of examples/libraries/javascript by lines of JSON. The argument selects what the program does
+// wrong, in clusters of five nodes, when one of them becomes a candidate.
 
 import { createInterface } from 'node:readline';
 import { Node } from '../../../../examples/libraries/javascript/raft.js';

@@ -47,7 +47,8 @@ test.each<readonly [WorkloadName, string]>([
   ],
   [
     'g-set',
-    'const all = new Set(); on.read = () => ({ value: [...all] }); on.add = async ({ element }) => { await ready; all.add(element); };',
+    'const all = new Set(); on.read = () => ({ value: [...all] }); ' +
+      'on.add = async ({ element }) => { await ready; all.add(element); };',
   ],
 ])(
   '%s: a node passes if writes only succeed after the time of the clients, and the last one is repeated',
@@ -89,7 +90,8 @@ test('the last requests go to the next node after an error code of the program',
 
 test('a node whose writes only succeed after the client has given up is not blamed', async () => {
   const system = await systemWith(
-    'let sum = 0; on.read = () => ({ value: sum }); on.add = async ({ delta }) => { await sleep(3000); sum += delta; };',
+    'let sum = 0; on.read = () => ({ value: sum }); ' +
+      'on.add = async ({ delta }) => { await sleep(3000); sum += delta; };',
   );
   const outcome = runMaelstrom(system, {
     workload: 'g-counter',

@@ -23,7 +23,8 @@ test.each([
   ['other nodes in "topology"', 'on.topology = async ({ topology }) => { await greet(); neighbours = topology[id]; };'],
   [
     'a message of a node that starts',
-    'const greeted = new Promise((resolve) => { on.hello = resolve; }); on.init = async () => { await (id === "n0" ? greet() : greeted); };',
+    'const greeted = new Promise((resolve) => { on.hello = resolve; }); ' +
+      'on.init = async () => { await (id === "n0" ? greet() : greeted); };',
   ],
 ])('a node that starts can wait for %s', async (_name, code) => {
   const { violations, goals } = runMaelstrom(await systemWith(BROADCAST + code), { workload: 'broadcast', seed: 1 });

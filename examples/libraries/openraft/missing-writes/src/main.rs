@@ -1,7 +1,8 @@
-//! Shows that a follower of openraft 0.9 can lose acknowledged writes, with nothing but the library: cargo run --release
+//! Shows that a follower of openraft 0.9 can lose acknowledged writes, with nothing but the library: cargo run
+//! --release
 //!
-//! The nodes 1 and 3 are real. This program answers for node 2. At the end, node 3 has applied the last entry, but not all before
-//! it. Then it panics.
+//! The nodes 1 and 3 are real. This program answers for node 2. At the end, node 3 has applied the last entry, but not
+//! all before it. Then it panics.
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering::SeqCst};
 use std::sync::{Arc, OnceLock};
@@ -93,7 +94,8 @@ async fn main() {
     node_1.wait(None).current_leader(1, "leads").await.unwrap();
     sleep(Duration::from_millis(100)).await;
 
-    // The entries 2 to 9 are written while the others can't be reached. Then node 3 gets the first of them, and node 2 all.
+    // The entries 2 to 9 are written while the others can't be reached. Then node 3 gets the first of them, and node 2
+    // all.
     REACHES.iter().for_each(|reaches| reaches.store(false, SeqCst));
     IS_SLOW.store(true, SeqCst);
     let writes: Vec<_> = (2..10)

@@ -1,4 +1,6 @@
-/** The basic operations on files, with the errors and the paths of Node.js. Everything else in `fs` consists of them. */
+/**
+ * The basic operations on files, with the errors and the paths of Node.js. Everything else in `fs` consists of them.
+ */
 import type { FileStat, OpenFlags } from '../../../files/files.ts';
 import { host } from '../host.ts';
 import { buffer, path as paths } from '../packages.cjs';

@@ -1,4 +1,6 @@
-/** The functions of `fs` that have a synchronous form, a form with a callback and one with a promise. This is the first. */
+/**
+ * The functions of `fs` that have a synchronous form, a form with a callback and one with a promise. This is the first.
+ */
 import type { FileStat } from '../../../files/files.ts';
 import { host } from '../host.ts';
 import { buffer, path as paths } from '../packages.cjs';

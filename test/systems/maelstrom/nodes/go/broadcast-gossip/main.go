@@ -1,4 +1,5 @@
-// Collects messages, and sends them to each other node in batches. A batch contains everything that the node has not confirmed yet.
+// Collects messages, and sends them to each other node in batches. A batch contains everything that the node has not
+// confirmed yet.
 package main
 
 import (

@@ -1,4 +1,5 @@
-// A counter in the service seq-kv. Each node has a key with the sum of its own additions, so no two nodes write the same key.
+// A counter in the service seq-kv. Each node has a key with the sum of its own additions, so no two nodes write the
+// same key.
 package main
 
 import (

@@ -1,5 +1,5 @@
-// Logs in the service lin-kv. Each offset of a log is a key, and belongs to the first message that is written there. A message takes
-// the first free offset, so a log has no gaps.
+// Logs in the service lin-kv. Each offset of a log is a key, and belongs to the first message that is written there. A
+// message takes the first free offset, so a log has no gaps.
 package main
 
 import (

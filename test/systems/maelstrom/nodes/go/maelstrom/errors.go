@@ -24,7 +24,8 @@ type RPCError struct {
 
 func (e *RPCError) Error() string { return fmt.Sprintf("error %d: %s", e.Code, e.Text) }
 
-// ErrorCode returns the code of an error: Timeout if there was no answer in time, and Crash for other errors of this program.
+// ErrorCode returns the code of an error: Timeout if there was no answer in time, and Crash for other errors of this
+// program.
 func ErrorCode(err error) int {
 	var rpcError *RPCError
 	switch {

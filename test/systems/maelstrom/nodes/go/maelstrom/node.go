@@ -1,5 +1,5 @@
-// Package maelstrom is a small library for nodes that speak Maelstrom's protocol. It behaves like the usual libraries for Go:
-// it reads messages line by line, handles each of them in a goroutine of its own, and writes under one lock.
+// Package maelstrom is a small library for nodes that speak Maelstrom's protocol. It behaves like the usual libraries
+// for Go: it reads messages line by line, handles each of them in a goroutine of its own, and writes under one lock.
 package maelstrom
 
 import (

@@ -1,5 +1,5 @@
-// A counter that can grow and shrink. Each node knows how much each node has added and subtracted. These numbers only grow, so
-// the larger one is the newer one.
+// A counter that can grow and shrink. Each node knows how much each node has added and subtracted. These numbers only
+// grow, so the larger one is the newer one.
 package main
 
 import (

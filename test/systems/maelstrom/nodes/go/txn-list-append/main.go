@@ -1,4 +1,5 @@
-// Transactions on lists. All lists are a single value in the service lin-kv, which a transaction replaces with compare-and-set.
+// Transactions on lists. All lists are a single value in the service lin-kv, which a transaction replaces with
+// compare-and-set.
 package main
 
 import (

@@ -1,5 +1,5 @@
-// Transactions on registers. All registers are a single value in the service lin-kv. A node remembers the last value that it knows,
-// and reads it only after another node has changed it.
+// Transactions on registers. All registers are a single value in the service lin-kv. A node remembers the last value
+// that it knows, and reads it only after another node has changed it.
 package main
 
 import (

@@ -1,5 +1,5 @@
-// Transactions on registers. All registers are a single value in the service lin-kv. This program needs no library: it splits its
-// input into lines itself.
+// Transactions on registers. All registers are a single value in the service lin-kv. This program needs no library: it
+// splits its input into lines itself.
 import { stdin, stdout } from 'node:process';
 
 const waiting = new Map();
