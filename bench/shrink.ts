@@ -64,7 +64,7 @@ try {
   for (const mutant of mutants) {
     let from = 0;
     for (let nth = 0; nth < seedsOfEach; nth++) {
-      const failing = firstHarm(mutant, from);
+      const failing = firstDamage(mutant, from);
       if (failing === null) {
         print(`${mutant.padEnd(25)} no harm within ${MOST_SEEDS} seeds`);
         break;
@@ -82,7 +82,7 @@ try {
   rmSync(folder, { recursive: true, force: true });
 }
 
-function firstHarm(mutant: string, from: number): { readonly seed: number; readonly found: ViolatingRun } | null {
+function firstDamage(mutant: string, from: number): { readonly seed: number; readonly found: ViolatingRun } | null {
   const profile = findProfile(raftSystem, findVariant(raftSystem, mutant)?.profile);
   for (let seed = from; profile !== undefined && seed < from + MOST_SEEDS; seed++) {
     const found = findTarget(drawCase(raftSystem, profile, seed, 'outcome', { mutant }), raftSystem);
@@ -180,8 +180,9 @@ async function besideHandMade(): Promise<void> {
 async function handMade(mutant: string, name: string): Promise<Case | null> {
   const { scenario } = await loadScenario(join('scenarios', `${name}.ts`));
   for (const { case: played, violations } of playScenario(scenario, { mutant }).clusters) {
-    const harm = violations.find((violation) => violation.class !== 'rule');
-    if (harm !== undefined) return cutBehind({ testCase: played, timeUs: harm.timeUs, event: harm.event }).testCase;
+    const violation = violations.find((each) => each.class !== 'rule');
+    if (violation !== undefined)
+      return cutBehind({ testCase: played, timeUs: violation.timeUs, event: violation.event }).testCase;
   }
   return null;
 }

@@ -33,7 +33,7 @@ export interface ConsensusSystem<V extends Vocabulary> extends Omit<
 export function defineConsensusSystem<V extends Vocabulary>(definition: ConsensusSystem<V>): System {
   const contract: NodeContract = definition.contract;
   const narrate: Omit<Narrator, 'changes'> = definition.narrate;
-  const tellCommand = (command: unknown): string => narrate.command(command);
+  const describeCommand = (command: unknown): string => narrate.command(command);
   const checkers = checkersOf(contract);
   const system: System<V> = {
     ...definition,
@@ -41,11 +41,11 @@ export function defineConsensusSystem<V extends Vocabulary>(definition: Consensu
     checkers: checkers.filter(({ missing }) => missing.length === 0),
     checkersOff: checkers.filter(({ missing }) => missing.length > 0),
     cover: (moment, inspection) => cover(contract, moment, inspection),
-    pictures: () => picturesOf(contract, tellCommand),
+    pictures: () => picturesOf(contract, describeCommand),
     watchClients: (moment) => watchClients(contract, moment),
     narrate: {
       ...definition.narrate,
-      changes: () => withLog(changesOf(contract, tellCommand), (state) => definition.logged?.(state) ?? []),
+      changes: () => withLog(changesOf(contract, describeCommand), (state) => definition.logged?.(state) ?? []),
       background: ['role', 'lead', 'configuration', 'transfer'],
       answersNeed: ['role', 'commit'],
     },

@@ -33,13 +33,13 @@ export interface FailoverSample {
 }
 
 export function failover({ seed, world, shortLogs }: FailoverTrial): FailoverSample {
-  const luck = new Stream(`experiments/failover/${seed}`);
+  const stream = new Stream(`experiments/failover/${seed}`);
   const lab = new Lab(endlessCase(world, seed, NO_CLIENTS));
-  const broadcastUs = lab.elect(1 + luck.below(world.nodes));
-  const leader = staged(lab, world, shortLogs, luck);
+  const broadcastUs = lab.elect(1 + stream.below(world.nodes));
+  const leader = staged(lab, world, shortLogs, stream);
   if (leader === null) return { type: 'failover', leaderlessUs: null, terms: 0, broadcastUs, events: lab.events };
   lab.act({ type: 'fireTimer', node: leader.id, timer: 'heartbeat' });
-  const replaced = lab.replace(leader, lab.nowUs + luck.below(world.heartbeatUs));
+  const replaced = lab.replace(leader, lab.nowUs + stream.below(world.heartbeatUs));
   return { type: 'failover', ...replaced, broadcastUs, events: lab.events };
 }
 
@@ -47,7 +47,7 @@ export function failover({ seed, world, shortLogs }: FailoverTrial): FailoverSam
  * Prepares the cluster: returns a leader whose last entry is committed, but missing on `shortLogs` nodes.
  * Returns null if the trial reached the maximum number of events first.
  */
-function staged(lab: Lab, world: ExperimentWorld, shortLogs: number, luck: Stream): RaftState | null {
+function staged(lab: Lab, world: ExperimentWorld, shortLogs: number, stream: Stream): RaftState | null {
   for (;;) {
     lab.act({ type: 'heal' });
     if (!lab.runUntil(() => isSettled(lab, world))) return null;
@@ -60,7 +60,7 @@ function staged(lab: Lab, world: ExperimentWorld, shortLogs: number, luck: Strea
     const short = drawn(
       nodesOf(world).filter((node) => node !== id),
       shortLogs,
-      luck,
+      stream,
     );
     for (const node of short) {
       // The entry is lost on the way to this node. The reverse link is blocked too, so that no reply tells
@@ -89,8 +89,8 @@ function isSettled(lab: Lab, world: ExperimentWorld): boolean {
   );
 }
 
-function drawn(nodes: readonly NodeId[], count: number, luck: Stream): readonly NodeId[] {
+function drawn(nodes: readonly NodeId[], count: number, stream: Stream): readonly NodeId[] {
   const left = [...nodes];
-  while (left.length > count) left.splice(luck.below(left.length), 1);
+  while (left.length > count) left.splice(stream.below(left.length), 1);
   return left;
 }

@@ -35,17 +35,17 @@ const WRITES = 60;
 const CLIENTS = 2;
 
 export function service({ seed, world, workUs }: ServiceTrial): ServiceSample {
-  const luck = new Stream(`experiments/service/${seed}`);
+  const stream = new Stream(`experiments/service/${seed}`);
   const commitsUs: Micros[] = [];
   const testCase = endlessCase(world, seed, writers(world, workUs));
   const lab = new Lab(testCase, [(moment) => commitWatch(moment, commitsUs)]);
-  const broadcastUs = lab.elect(1 + luck.below(world.nodes));
+  const broadcastUs = lab.elect(1 + stream.below(world.nodes));
   const hasLeader = lab.runUntil(() => lab.leader() !== undefined);
   const atWork = workFor(lab, workUs);
   const noFailure = { type: 'service', terms: 0, leaderlessUs: null, broadcastUs, commitsUs, ...atWork } as const;
   const isThere = hasLeader && lab.runUntil(() => lab.leader() !== undefined);
   if (!isThere) return { ...noFailure, events: lab.events };
-  lab.runTo(lab.nowUs + luck.below(world.heartbeatUs));
+  lab.runTo(lab.nowUs + stream.below(world.heartbeatUs));
   const leader = lab.leader();
   // Another election may have just started. The time without a leader would then not be due to the crash.
   if (leader === undefined || lab.latestTerm() > leader.currentTerm) {

@@ -220,7 +220,7 @@ export function neighboursOf({ rows }: TimingResult, asked: TimingRow): readonly
 
 export type Sense = 'sensible' | 'slow' | 'tight' | 'unworkable';
 
-export interface Verdict {
+export interface TimingAssessment {
   readonly sense: Sense;
   /** The shortest election timeout divided by the broadcast time. */
   readonly timeoutInBroadcasts: number;
@@ -242,7 +242,7 @@ const TOO_TIGHT = 2;
 /** A better setting reduces the time without a leader to less than this fraction. */
 const WORTHWHILE = 0.8;
 
-export function verdictOn(result: TimingResult, asked: TimingRow): Verdict {
+export function verdictOn(result: TimingResult, asked: TimingRow): TimingAssessment {
   const broadcastMs = (asked.broadcastUs ?? Infinity) / 1000;
   const timeoutInBroadcasts = asked.electionMinMs / broadcastMs;
   const mtbfInTimeouts = (1000 * result.request.mtbfSeconds) / asked.electionMaxMs;

@@ -17,7 +17,7 @@ import type { Moment } from './observer.ts';
 import { KIND } from './occurrence.ts';
 import type { FaultAction, Plan, Reseed } from './plan.ts';
 import { surface, type Turn } from './surface.ts';
-import { type Subject, type Watchers, World } from './world.ts';
+import { type SimulatedSystem, type Watchers, World } from './world.ts';
 
 export class Simulator {
   private readonly world: World;
@@ -32,7 +32,7 @@ export class Simulator {
 
   constructor(
     plan: Plan,
-    subject: Subject,
+    subject: SimulatedSystem,
     choices: Choices,
     observers: Watchers,
     reseeds: readonly Reseed[] = [],

@@ -24,7 +24,7 @@ import { type Point, Triggers } from './triggers.ts';
 import type { Workload } from './workload.ts';
 
 /** What the simulator needs to know about the system under test. */
-export interface Subject {
+export interface SimulatedSystem {
   readonly protocol: Protocol;
   readonly workload: Workload;
   readonly points: { readonly [name: string]: Point };
@@ -66,7 +66,7 @@ export class NodeProcess {
   parked: { readonly cause: number; readonly task: Task }[] = [];
   state: unknown = undefined;
 
-  constructor(id: NodeId, { disk, clocks }: Plan, { journals, protocol }: Subject, choices: Choices) {
+  constructor(id: NodeId, { disk, clocks }: Plan, { journals, protocol }: SimulatedSystem, choices: Choices) {
     this.id = id;
     this.disk = new Disk(id, journals.get(id) ?? [], disk, choices.of(`disk/${id}`), protocol);
     this.clock = new NodeClock(clocks.driftPpm[id] ?? 0);
@@ -80,7 +80,7 @@ export class NodeProcess {
 
 export class World implements Moment, NetworkHost, ClientHost {
   readonly plan: Plan;
-  readonly subject: Subject;
+  readonly subject: SimulatedSystem;
   readonly choices: Choices;
   readonly hooks: Hooks;
   readonly queue = new EventQueue<Task>();
@@ -110,7 +110,7 @@ export class World implements Moment, NetworkHost, ClientHost {
   private readonly reseeds: readonly Reseed[];
   private nextReseed = 0;
 
-  constructor(plan: Plan, subject: Subject, choices: Choices, observers: Watchers, reseeds: readonly Reseed[]) {
+  constructor(plan: Plan, subject: SimulatedSystem, choices: Choices, observers: Watchers, reseeds: readonly Reseed[]) {
     this.plan = plan;
     this.calmUs = plan.phases.calmUs;
     this.subject = subject;

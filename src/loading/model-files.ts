@@ -1,9 +1,9 @@
 /** Loads a user's own model for `check-history --model FILE`. */
 import { printable } from '../base/printable.ts';
 import type { Model } from '../history/judge/model.ts';
-import { describeRequest, type Machine, type Request } from '../history/machines/request.ts';
+import { describeRequest, type RequestModel, type Request } from '../history/machines/request.ts';
 import { searchedModel } from '../history/verdicts/searched-model.ts';
-import type { HistoryModel } from '../history/verdicts/subject.ts';
+import type { HistoryModel } from '../history/verdicts/judged-history.ts';
 import { usageError } from '../io/exit.ts';
 import { refuseMissing } from '../io/input-files.ts';
 import { runUserCode } from './user-code.ts';
@@ -35,10 +35,10 @@ export async function loadModel(file: string, given: string): Promise<HistoryMod
   };
 }
 
-function exportedModel(exported: unknown): Machine | null {
+function exportedModel(exported: unknown): RequestModel | null {
   const candidate = member(exported, 'default') ?? member(exported, 'model');
   if (!isModel(candidate)) return null;
-  const { name, describe } = candidate as Partial<Machine>;
+  const { name, describe } = candidate as Partial<RequestModel>;
   return { ...candidate, name: name ?? 'own', describe: describe ?? describeRequest };
 }
 

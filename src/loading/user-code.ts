@@ -57,14 +57,14 @@ function divertConsole(): void {
  */
 function expectReturn(message: string): () => void {
   const before = process.exitCode;
-  const tell = (): void => {
+  const report = (): void => {
     process.exitCode = EXIT.usage;
     if (!isReported()) process.stderr.write(`whitewater: ${message}\n`);
   };
   process.exitCode = EXIT.usage;
-  process.on('exit', tell);
+  process.on('exit', report);
   return () => {
-    process.off('exit', tell);
+    process.off('exit', report);
     process.exitCode = before;
   };
 }

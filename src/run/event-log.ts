@@ -116,14 +116,14 @@ export class EventLog {
   hiddenDifference(first: Outcome, second: Outcome): Difference | null {
     const { digest, events, virtualUs } = first;
     if (digest === second.digest && events === second.events && exact(first) === exact(second)) return null;
-    const told = (outcome: Outcome): string =>
+    const described = (outcome: Outcome): string =>
       `in a way that no event shows: ${outcome.verdict}, digest ${outcome.digest}`;
-    return { event: events, virtualUs, first: told(first), second: told(second) };
+    return { event: events, virtualUs, first: described(first), second: described(second) };
   }
 
   private step(moment: Moment, node: NodeId, event: NodeEvent, effects: readonly Effect[]): void {
-    const told = effects.map((effect) => this.narrate.effect(effect)).filter((words) => words !== null);
-    const words = `node ${node} ${this.narrate.event(event)}${told.length === 0 ? '' : `, and ${told.join(', ')}`}`;
+    const described = effects.map((effect) => this.narrate.effect(effect)).filter((words) => words !== null);
+    const words = `node ${node} ${this.narrate.event(event)}${described.length === 0 ? '' : `, and ${described.join(', ')}`}`;
     this.note(moment, `${words} ${exact(event)} ${exact(effects)}`);
   }
 

@@ -22,7 +22,7 @@ export interface ViolatingRun {
  */
 export function findTarget(testCase: Case, system: System, checker?: string): ViolatingRun | null {
   const wanted = (violation: Violation): boolean => checker === undefined || violation.checker === checker;
-  for (const stopAt of checker === undefined ? HARM_FIRST : STOPS) {
+  for (const stopAt of checker === undefined ? DAMAGE_FIRST : STOPS) {
     const aimed = { ...testCase, stopAt };
     const outcome = run(aimed, system);
     const found = checker === undefined ? meant(outcome.violations, 'outcome') : outcome.violations.find(wanted);
@@ -35,7 +35,7 @@ export function findTarget(testCase: Case, system: System, checker?: string): Vi
 
 /** Ordered from the shortest run to the longest. */
 const STOPS: readonly StopAt[] = ['rule', 'outcome', 'client', 'end'];
-const HARM_FIRST: readonly StopAt[] = ['outcome'];
+const DAMAGE_FIRST: readonly StopAt[] = ['outcome'];
 
 /**
  * Returns the first violation of class `stopAt` or a more severe one. If there is none, returns the first

@@ -389,8 +389,8 @@ describe('whatever is written and whenever it crashes', () => {
 });
 
 describe('a record that supersedes those before it', () => {
-  function diskOf(luckOf: Partial<Luck> = {}, initial: readonly string[] = []): Disk {
-    return new Disk(1, initial, settings, luck(luckOf), { supersedes });
+  function diskOf(nodeRandom: Partial<Luck> = {}, initial: readonly string[] = []): Disk {
+    return new Disk(1, initial, settings, luck(nodeRandom), { supersedes });
   }
 
   test('lets the disk drop them once it is durable, and not before', () => {

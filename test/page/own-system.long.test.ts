@@ -46,7 +46,7 @@ suite(`the page of a user's own system${chromium === null ? ' (skipped: there is
     expect(await page.textContent('.digest code')).toBe(digest);
     expect(await page.locator('.logs tbody tr').count()).toBeGreaterThan(2);
     expect(await page.locator('.logs .cell').count()).toBeGreaterThan(0);
-    await page.fill('#luck-seed', 'another');
+    await page.fill('#decisions-seed', 'another');
     await page.keyboard.press('Enter');
     await page.waitForSelector('.runs');
     expect(await page.textContent('.runs p')).toBe('This run passes too.');
@@ -71,7 +71,7 @@ suite(`the page of a user's own system${chromium === null ? ' (skipped: there is
     writeFileSync(module, wasmModule());
     const { page, complaints, digest } = await open(module);
     expect(await page.textContent('.digest code')).toBe(digest);
-    await page.fill('#luck-seed', 'another');
+    await page.fill('#decisions-seed', 'another');
     await page.keyboard.press('Enter');
     await page.waitForSelector('.runs');
     expect(await page.textContent('.digest code')).not.toBe(digest);

@@ -1,12 +1,12 @@
 // The page's state: what a step, a jump, a filter and another run do to it.
 
 import { describe, expect, test } from 'vitest';
-import { harm } from '../../src/page/model/compare-runs.ts';
+import { severestViolation } from '../../src/page/model/compare-runs.ts';
 import { SPEEDS_US, type Action, type PageState } from '../../src/page/state/page-state.ts';
 import { initialState, reduce } from '../../src/page/state/reduce.ts';
 import { sliceOf } from '../../src/page/state/stepping.ts';
 import { wholeRun, widthOf } from '../../src/page/state/window.ts';
-import { withOtherLuck } from '../../src/report/recording/rerun.ts';
+import { reseededFrom } from '../../src/report/recording/rerun.ts';
 import { broken, sound, staged } from './staged.ts';
 
 const atStart = initialState(sound, 'light');
@@ -25,7 +25,7 @@ describe('the page opens', () => {
 
   test('at the violation of one that did not, with it in sight', () => {
     const { position, window } = initialState(broken, 'dark');
-    expect(position.event).toBe(harm(broken.view.violations)?.event);
+    expect(position.event).toBe(severestViolation(broken.view.violations)?.event);
     expect(position.timeUs).toBeGreaterThan(window.fromUs);
     expect(position.timeUs).toBeLessThan(window.toUs);
   });
@@ -146,7 +146,7 @@ describe('playing', () => {
 
 describe('another run', () => {
   const other = {
-    ...staged(withOtherLuck(broken.view.testCase, 400, 'other')),
+    ...staged(reseededFrom(broken.view.testCase, 400, 'other')),
     origin: { parent: 0, event: 400, text: 'other luck' },
   };
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { harm } from '../../src/page/model/compare-runs.ts';
+import { severestViolation } from '../../src/page/model/compare-runs.ts';
 import { PAGE_DATA_ID } from '../../src/report/html/page-data.ts';
 import { packRecording } from '../../src/report/recording/pack.ts';
 import { recordRun } from '../../src/report/recording/record-run.ts';
@@ -32,7 +32,7 @@ const failing =
     return virtualUs > 1_000_000 && events > 500 && events < 4000;
   }) ?? raftSeed('default', 0);
 const outcome = run(failing, raftSystem);
-const violation = harm(outcome.violations);
+const violation = severestViolation(outcome.violations);
 
 let browser: Browser;
 
@@ -203,7 +203,7 @@ suite(
 
     test('continues with other random decisions, says whether the run still fails, and leads back to the original', async () => {
       const { page, complaints } = await open(failing, { hash: '#e=300' });
-      await page.fill('#luck-seed', 'another');
+      await page.fill('#decisions-seed', 'another');
       await page.keyboard.press('Enter');
       await page.waitForSelector('.runs');
       expect(await page.textContent('.runs p')).toMatch(/^This run (fails|still violates|passes|has no verdict)/);
@@ -229,7 +229,7 @@ suite(
 
     test('saves a continued run as a case that the command line can replay', async () => {
       const { page } = await open(failing, { hash: '#e=300' });
-      await page.fill('#luck-seed', 'another');
+      await page.fill('#decisions-seed', 'another');
       await page.keyboard.press('Enter');
       await page.waitForSelector('.runs');
       const [download] = await Promise.all([

@@ -26,7 +26,7 @@ export function calmCase(seed: number, { profile, mutant, keep }: CalmOptions): 
   const drawn = drawCase(raftSystem, profile, seed, 'outcome', { mutant });
   const { choices, table } = recordedChoices(new SeededChoices(drawn.plan.seed));
   const requests: Fault[] = [];
-  runUntilHarm(drawn, choices, (moment) => recorder(requests, moment));
+  runUntilDamage(drawn, choices, (moment) => recorder(requests, moment));
   const { operator: _operator, ...workload } = drawn.plan.workload;
   const kept = [...table].filter(([id]) => keep.test(id) && !id.startsWith('client/')).slice(0, 200);
   const nodes = drawn.plan.nodes.map((_, i) => i + 1);
@@ -55,7 +55,7 @@ function recorder(requests: Fault[], moment: Moment): Observer {
   };
 }
 
-function runUntilHarm(
+function runUntilDamage(
   testCase: Case,
   choices: SeededChoices | ReturnType<typeof recordedChoices>['choices'],
   watcher: (moment: Moment) => Observer,

@@ -8,7 +8,7 @@ import { raftSystem } from '../../src/systems/raft/system.ts';
 import { findVariant } from '../../src/system-interface/variants.ts';
 
 /** Looks from seed `from` on, in the profile in which the mutant shows best. */
-export function firstHarm(mutant: string, from = 0): ViolatingRun {
+export function firstDamage(mutant: string, from = 0): ViolatingRun {
   const { profile: name } = present(findVariant(raftSystem, mutant), mutant);
   const profile = present(findProfile(raftSystem, name), 'its profile');
   for (let seed = from; seed < from + 1000; seed++) {

@@ -15,7 +15,7 @@ import { leaveRecord } from './leave-record.ts';
 import { environmentOf, runCommand } from '../../cli/campaign/on-violation.ts';
 import type { CampaignRequest, CampaignSubject } from './request.ts';
 import { type Begun, RunningCampaign } from './running-campaign.ts';
-import { exitCodeOf, summaryOf } from '../../cli/campaign/tell.ts';
+import { exitCodeOf, summaryOf } from '../../cli/campaign/summary.ts';
 
 /** Everything that is needed to run a campaign. */
 export interface Prepared {

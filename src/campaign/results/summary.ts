@@ -129,7 +129,7 @@ function seenByClients(seen: Violation | null, told: Violation): FoundViolation[
  * Selects one violation for each signature: the first one that clients also observed, otherwise the first
  * one.
  */
-export function worthTelling(violations: readonly FoundViolation[]): readonly FoundViolation[] {
+export function noteworthyViolations(violations: readonly FoundViolation[]): readonly FoundViolation[] {
   const best = new Map<string, FoundViolation>();
   for (const violation of violations) {
     const known = best.get(violation.signature);

@@ -1,7 +1,7 @@
 /**
  * The commands that a campaign suggests at its end. They repeat the options that decide what a seed means.
  */
-import { type CampaignSummary, type FoundViolation, worthTelling } from '../../campaign/results/summary.ts';
+import { type CampaignSummary, type FoundViolation, noteworthyViolations } from '../../campaign/results/summary.ts';
 import type { Advice } from '../../report/terminal/advice.ts';
 import type { System } from '../../system-interface/system.ts';
 import { findVariant } from '../../system-interface/variants.ts';
@@ -57,7 +57,7 @@ export function afterFindings(
 }
 
 function ofFindings(request: CampaignRequest, summary: CampaignSummary, shrunk: ShrunkBySignature): Advice {
-  const [found] = worthTelling(summary.violations);
+  const [found] = noteworthyViolations(summary.violations);
   const [undecided] = summary.undecided;
   if (found !== undefined) {
     const understand = ofShrunk(request, summary, found.signature, shrunk.get(found.signature)?.playable === true);

@@ -16,7 +16,7 @@ import { requestOf } from '../../campaign/engine/kept-request.ts';
 import { checkFolder } from '../../campaign/engine/leave-record.ts';
 import { newSubject, settingsOf, subjectOf, whatChanged } from '../../campaign/engine/prepare.ts';
 import type { CampaignRequest, Place } from '../../campaign/engine/request.ts';
-import { tellResult } from './tell.ts';
+import { printResult } from './summary.ts';
 
 export async function campaign(request: CampaignRequest, output: Output): Promise<ExitCode> {
   const subject = await newSubject(request, output);
@@ -24,7 +24,7 @@ export async function campaign(request: CampaignRequest, output: Output): Promis
   const sqlite = loadSqlite();
   if (!sqlite.ok && !request.continues) {
     output.warn(`--resume, list, show, compare and merge will not know this campaign, because ${sqlite.reason}`);
-    return conductAndTell({ request, subject, settings, writer: null, begun: null }, null, output);
+    return conductAndPrint({ request, subject, settings, writer: null, begun: null }, null, output);
   }
   const store = new Store(request.out, 'create');
   const begun = request.continues ? lastLike(settings, store) : undefined;
@@ -34,7 +34,7 @@ export async function campaign(request: CampaignRequest, output: Output): Promis
     begun === undefined || changed !== null
       ? { request, subject, settings, writer: store.begin(settings), begun: null }
       : await goOn(store, begun, request, output);
-  return conductAndTell(prepared, store, output);
+  return conductAndPrint(prepared, store, output);
 }
 
 /** Returns the latest campaign with the same settings, whether or not it is complete. */
@@ -45,7 +45,7 @@ function lastLike(settings: StoredSettings, store: Store): CampaignRow | undefin
 /** Continues a stored campaign, given by its number or as the latest one. */
 export async function resume(given: number | 'last', place: Place, output: Output): Promise<ExitCode> {
   const store = new Store(place.out, 'write');
-  return conductAndTell(
+  return conductAndPrint(
     await goOn(store, store.row(given === 'last' ? store.last() : given), place, output),
     store,
     output,
@@ -73,9 +73,9 @@ export async function goOn(store: Store, row: CampaignRow, place: Place, output:
   return { request, subject, settings, writer: store.takeOver(begun.campaign, begun.corpus), begun };
 }
 
-async function conductAndTell(prepared: Prepared, store: Store | null, output: Output): Promise<ExitCode> {
+async function conductAndPrint(prepared: Prepared, store: Store | null, output: Output): Promise<ExitCode> {
   const { code } = await conduct(prepared, output, ({ summary, next }) => {
-    tellResult(summary, next, output);
+    printResult(summary, next, output);
   });
   store?.close();
   return code;

@@ -17,7 +17,7 @@ import { newSubject } from '../../campaign/engine/prepare.ts';
 import type { CampaignRequest } from '../../campaign/engine/request.ts';
 import { Rounds } from './rounds.ts';
 import { listed } from './stored.ts';
-import { tellResult } from './tell.ts';
+import { printResult } from './summary.ts';
 
 /** The campaign stops after this many different signatures, because the system needs fixes first. */
 const MOST_KNOWN = 500;
@@ -51,7 +51,7 @@ export async function endless(
       writer: { id },
     } = prepared;
     const ended = await conduct(prepared, output, (finished) => {
-      tellRound(listed(store.row(id)), finished, budget.text(), output);
+      printRound(listed(store.row(id)), finished, budget.text(), output);
     });
     const campaign = listed(store.row(id));
     told.push(campaign);
@@ -80,10 +80,10 @@ function endOf(
 }
 
 /** Prints one line for a round, and the complete result if there are new violations. */
-function tellRound(campaign: ListedCampaign, { summary, next }: Finished, today: string, output: Output): void {
+function printRound(campaign: ListedCampaign, { summary, next }: Finished, today: string, output: Output): void {
   if (output.json) return;
   output.result(campaign, () => roundText(campaign, today));
-  if (summary.failed > summary.knownFailures) tellResult(summary, next, output);
+  if (summary.failed > summary.knownFailures) printResult(summary, next, output);
 }
 
 /**

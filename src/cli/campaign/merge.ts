@@ -18,7 +18,7 @@ import { leaveRecord } from '../../campaign/engine/leave-record.ts';
 import { findParts, type Part } from './parts.ts';
 import { type SavedCases, storedCases } from '../../campaign/engine/saved-cases.ts';
 import { MOST_SHRUNK } from '../../campaign/engine/shrinking.ts';
-import { exitCodeOf, storedSummary, tellResult } from './tell.ts';
+import { exitCodeOf, storedSummary, printResult } from './summary.ts';
 
 /**
  * `given` contains folders with a store, or single campaigns in them (`DIR#ID`). The merged campaign is stored
@@ -63,7 +63,7 @@ export function merge(given: readonly string[], out: string, output: Output): Ex
     [],
     output,
   );
-  tellResult(summary, next, output);
+  printResult(summary, next, output);
   if (error !== null) output.warn(error);
   return exitCodeOf(summary, error, fold.broken);
 }

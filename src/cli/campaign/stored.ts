@@ -18,7 +18,7 @@ import type { CampaignRow } from '../../campaign/store/stored-campaign.ts';
 import { afterFindings } from './advice.ts';
 import { requestOf } from '../../campaign/engine/kept-request.ts';
 import { campaignName, findCampaign } from './references.ts';
-import { storedSummary, tellResult } from './tell.ts';
+import { storedSummary, printResult } from './summary.ts';
 import { differences } from './what-ran.ts';
 
 export function list(out: string, output: Output): ExitCode {
@@ -49,7 +49,7 @@ export function show(given: string, out: string, output: Output): ExitCode {
   const stored = store.read(id, { toTell: true });
   const summary = storedSummary(stored, store.folder);
   const next = afterFindings(requestOf(stored.row.settings, { out: store.folder }), id, summary, stored.shrunk);
-  tellResult(summary, next, output, [storedHeading(listed(stored.row), output.paint)]);
+  printResult(summary, next, output, [storedHeading(listed(stored.row), output.paint)]);
   return EXIT.passed;
 }
 

@@ -5,7 +5,7 @@ import { FORMAT_NAMES } from '../../history/formats/format-names.ts';
 import { DEFAULT_BOUNDS } from '../../history/judge/judge.ts';
 import type { Value } from '../../history/judge/models.ts';
 import { HISTORY_LEVELS, HISTORY_MODELS, type HistoryModelName } from '../../history/verdicts/model-names.ts';
-import type { Initial } from '../../history/verdicts/subject.ts';
+import type { Initial } from '../../history/verdicts/judged-history.ts';
 import { defineCommand } from '../command.ts';
 import { usageError } from '../../io/exit.ts';
 import { isScript } from '../../io/input-files.ts';

@@ -10,7 +10,7 @@ import type { Recording } from '../../history/formats/recording.ts';
 import type { Bounds } from '../../history/judge/problem.ts';
 import { judgeRecording } from '../../history/verdicts/judge-recording.ts';
 import type { HistoryLevel, HistoryModelName } from '../../history/verdicts/model-names.ts';
-import type { HistoryModel, Initial } from '../../history/verdicts/subject.ts';
+import type { HistoryModel, Initial } from '../../history/verdicts/judged-history.ts';
 import type { HistoryResult, Span } from '../../history/verdicts/verdict.ts';
 import { CliError, type ExitCode, usageError } from '../../io/exit.ts';
 import { historyFileAt, readHistoryFile } from './history-files.ts';

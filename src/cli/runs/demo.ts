@@ -46,21 +46,21 @@ export async function demo(out: string, open: boolean, output: Output): Promise<
   });
   const { paint } = output;
   const width = textWidth();
-  const tell = (lines: readonly string[]): void => {
+  const print = (lines: readonly string[]): void => {
     output.result(null, () => `${lines.join('\n')}\n`);
   };
-  tell(demoIntroduction(present(findVariant(raftSystem, MUTANT), 'the demo removes a known rule'), width, paint));
-  const { found, seed } = findFailure((each, outcome, harm) => {
-    tell(demoSeed(each, outcome, harm, width, paint));
+  print(demoIntroduction(present(findVariant(raftSystem, MUTANT), 'the demo removes a known rule'), width, paint));
+  const { found, seed } = findFailure((each, outcome, violation) => {
+    print(demoSeed(each, outcome, violation, width, paint));
   });
 
   const shrunk = shrinkCase(found, raftSystem, MOST_ATTEMPTS);
   const { case: testCase, violation } = shrunk;
   assert(testCase?.expect !== undefined && violation !== null, 'a failing case has been shrunk');
-  tell(demoShrinking(shrunk, width));
+  print(demoShrinking(shrunk, width));
   const { narrate } = raftSystem;
   const story = storyOf(explain({ ...found, violation, testCase }, raftSystem, undefined, hasNews(narrate)), narrate);
-  tell(demoStory(story.slice(-MOST_STEPS), violation, survives(testCase), width, paint));
+  print(demoStory(story.slice(-MOST_STEPS), violation, survives(testCase), width, paint));
 
   const file = `${out}/demo.json`;
   writing(out, () => {
@@ -69,8 +69,8 @@ export async function demo(out: string, open: boolean, output: Output): Promise<
   const subject = { testCase, system: raftSystem, words: [file], overridden: false };
   const page = writePage(`${out}/demo.html`, subject, testCase.expect.digest);
   const isOpen = open && (await openInBrowser(page));
-  tell([`Step through the run in a browser: ${paint.command(page)}${isOpen ? ' (it opens now)' : ''}`, '']);
-  tell(
+  print([`Step through the run in a browser: ${paint.command(page)}${isOpen ? ' (it opens now)' : ''}`, '']);
+  print(
     adviceLines(
       [
         [commandLine('replay', file, '--trace'), 'Replay the run and print every event'],
@@ -88,7 +88,7 @@ export async function demo(out: string, open: boolean, output: Output): Promise<
 }
 
 /** Runs seeds in order until one has a violation of the class `outcome` or `client`. */
-function findFailure(tell: (seed: number, outcome: Outcome, harm: Violation | undefined) => void): {
+function findFailure(print: (seed: number, outcome: Outcome, violation: Violation | undefined) => void): {
   readonly found: ViolatingRun;
   readonly seed: number;
 } {
@@ -97,7 +97,7 @@ function findFailure(tell: (seed: number, outcome: Outcome, harm: Violation | un
     const testCase = drawCase(raftSystem, profile, seed, 'outcome', { mutant: MUTANT });
     const outcome = run(testCase, raftSystem);
     const violation = outcome.violations.find((each) => each.class !== 'rule');
-    tell(seed, outcome, violation);
+    print(seed, outcome, violation);
     if (violation === undefined) continue;
     return { found: { violation, outcome, testCase: { ...testCase, stopAt: violation.class } }, seed };
   }

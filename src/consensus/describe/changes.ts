@@ -11,14 +11,14 @@ import type { Change } from '../../kernel/trace.ts';
 import type { NodeEvent, NodeId } from '../../protocol.ts';
 import type { ChangeTeller } from '../../system-interface/system.ts';
 import { candidacyOf, entriesOf, entryOf, leadOf, matchOf, tallyOf, voteOf } from './aspects.ts';
-import { type EarlierLife, tellStart } from './start.ts';
-import { tellConfiguration, tellSnapshot, tellTally } from './words.ts';
+import { type EarlierLife, describeStart } from './start.ts';
+import { describeConfiguration, describeSnapshot, describeTally } from './words.ts';
 
 /** Describes the command of a log entry. */
-export type TellCommand = (command: unknown) => string;
+export type DescribeCommand = (command: unknown) => string;
 
-export function changesOf(contract: NodeContract, tellCommand: TellCommand): ChangeTeller {
-  const step = new StepChanges(tellCommand);
+export function changesOf(contract: NodeContract, describeCommand: DescribeCommand): ChangeTeller {
+  const step = new StepChanges(describeCommand);
   const mirrors = new Mirrors(contract, Object.assign(new Facts(), step.listener), () => undefined);
   const states = new Map<NodeId, unknown>();
   const views = new Map<NodeId, NodeState>();
@@ -30,7 +30,7 @@ export function changesOf(contract: NodeContract, tellCommand: TellCommand): Cha
         views.set(id, contract.view(state));
         step.beginStart(id);
         mirrors.boot(id, state, []);
-        return tellStart(mirrors.of(id), earlier === null ? null : { ...earlier, ...step.log });
+        return describeStart(mirrors.of(id), earlier === null ? null : { ...earlier, ...step.log });
       }
       const node = mirrors.of(id);
       const view = views.get(id);
@@ -76,7 +76,7 @@ export type LogChange = Pick<EarlierLife, 'removedFrom' | 'appendedFrom'>;
 class StepChanges {
   readonly nextIndexes = new Map<NodeId, ReadonlyMap<NodeId, number>>();
   log: LogChange = { removedFrom: null, appendedFrom: null };
-  private readonly tellCommand: TellCommand;
+  private readonly describeCommand: DescribeCommand;
   private readonly preVotes = new Map<NodeId, number>();
   private step: Step | null = null;
   private roleBefore: Role | null = null;
@@ -90,8 +90,8 @@ class StepChanges {
   private snapshot: Change[] = [];
   private installed: Change[] | null = null;
 
-  constructor(tellCommand: TellCommand) {
-    this.tellCommand = tellCommand;
+  constructor(describeCommand: DescribeCommand) {
+    this.describeCommand = describeCommand;
   }
 
   /** The node starts. Only the changes of its log are collected. */
@@ -142,7 +142,7 @@ class StepChanges {
     return [
       ...role,
       ...votes,
-      ...this.tellLog(node, step.view),
+      ...this.describeLog(node, step.view),
       ...configuration,
       ...lowered,
       ...matched,
@@ -160,8 +160,8 @@ class StepChanges {
     },
     onRole: (node, { from, fromTerm }) => {
       this.roleBefore = from;
-      if (node.role === 'candidate') this.role = [tellCandidate(node)];
-      else if (node.role === 'follower') this.role = [tellFollower(node, this.isRemoved(node), from, fromTerm)];
+      if (node.role === 'candidate') this.role = [describeCandidate(node)];
+      else if (node.role === 'follower') this.role = [describeFollower(node, this.isRemoved(node), from, fromTerm)];
     },
     onLeader: ({ currentTerm, log }, votes, _journal, resumes = false) => {
       this.role = [
@@ -198,7 +198,7 @@ class StepChanges {
     onVoteCounted: (node, _voter, votes) => {
       const { role, currentTerm } = node;
       if (role !== 'candidate') return;
-      const text = `now has ${tellTally(this.usedBy(node), votes, 'votes')}`;
+      const text = `now has ${describeTally(this.usedBy(node), votes, 'votes')}`;
       this.votes = [
         { text, sets: [tallyOf(currentTerm)], needs: [tallyOf(currentTerm)], heard: [voteOf(currentTerm)] },
       ];
@@ -211,7 +211,7 @@ class StepChanges {
       const [text, needs] =
         before === 0
           ? [`starts a pre-vote for term ${currentTerm + 1}`, []]
-          : [`now has ${tellTally(this.usedBy(node), votes, 'pre-votes')}`, ['preVotes']];
+          : [`now has ${describeTally(this.usedBy(node), votes, 'pre-votes')}`, ['preVotes']];
       this.votes.push({ text, sets: ['preVotes'], needs, heard: [] });
     },
     onLost: (_node, fromIndex, last) => this.remove(fromIndex, last),
@@ -226,7 +226,7 @@ class StepChanges {
       const gone = kept === 0 ? Math.max(log.lastIndex, snapshot.index) : snapshot.index;
       this.installed = [
         {
-          text: `installs ${tellSnapshot(snapshot)}${behind}`,
+          text: `installs ${describeSnapshot(snapshot)}${behind}`,
           sets: ['snapshot', 'commit', ...entriesOf(1, gone)],
           needs: [],
           heard: [leadOf(currentTerm), 'snapshot'],
@@ -234,8 +234,8 @@ class StepChanges {
       ];
     },
     onConfiguration: (_node, previous, used) => {
-      const words = tellConfiguration(used);
-      if (this.step === null || (used.index === previous.index && words === tellConfiguration(previous))) return;
+      const words = describeConfiguration(used);
+      if (this.step === null || (used.index === previous.index && words === describeConfiguration(previous))) return;
       const [text, where] =
         used.index < previous.index
           ? [`returns to the previous configuration (${words})`, previous.index]
@@ -288,30 +288,30 @@ class StepChanges {
     this.removed = last;
   }
 
-  private tellLog({ role, currentTerm }: NodeView, { log }: NodeState): readonly Change[] {
+  private describeLog({ role, currentTerm }: NodeView, { log }: NodeState): readonly Change[] {
     const { removedFrom, appendedFrom } = this.log;
     const lead = leadOf(currentTerm);
-    const told: Change[] = [];
+    const described: Change[] = [];
     if (removedFrom !== null) {
       const count = this.removed - removedFrom + 1;
       const entries = entriesOf(removedFrom, this.removed);
       const text =
         `truncates its log from index ${removedFrom} (removes ` + `${count === 1 ? '1 entry' : `${count} entries`})`;
-      told.push({ text, sets: entries, needs: entries, heard: [lead] });
+      described.push({ text, sets: entries, needs: entries, heard: [lead] });
     }
     if (appendedFrom !== null) {
       const sets = entriesOf(appendedFrom, log.lastIndex);
       const source = role === 'leader' ? { needs: [lead], heard: [] } : { needs: [], heard: [lead, ...sets] };
       const entries = Array.from(sets, (_, i) => log.entryAt(appendedFrom + i));
-      told.push({ text: this.tellAppended(entries, appendedFrom), sets, ...source });
+      described.push({ text: this.describeAppended(entries, appendedFrom), sets, ...source });
     }
-    return told;
+    return described;
   }
 
-  private tellAppended(entries: readonly LogEntry[], first: number): string {
+  private describeAppended(entries: readonly LogEntry[], first: number): string {
     const [only] = entries;
     if (entries.length === 1 && only !== undefined)
-      return `appends entry ${first} (term ${only.term}, ${this.tellCommand(only.command)})`;
+      return `appends entry ${first} (term ${only.term}, ${this.describeCommand(only.command)})`;
     return (
       `appends entries ${first} ` +
       `to ${first + entries.length - 1} (terms ${entries.map(({ term }) => term).join(' ')})`
@@ -319,7 +319,7 @@ class StepChanges {
   }
 }
 
-function tellCandidate({ id, votedFor, currentTerm }: NodeView): Change {
+function describeCandidate({ id, votedFor, currentTerm }: NodeView): Change {
   const votes = votedFor === id;
   return {
     text: `becomes candidate of term ${currentTerm}${votes ? ' (votes for itself)' : ''}`,
@@ -330,7 +330,7 @@ function tellCandidate({ id, votedFor, currentTerm }: NodeView): Change {
 }
 
 /** A candidate or leader has become a follower. */
-function tellFollower({ currentTerm }: NodeView, isRemoved: boolean, from: Role, fromTerm: number): Change {
+function describeFollower({ currentTerm }: NodeView, isRemoved: boolean, from: Role, fromTerm: number): Change {
   const isLeader = from === 'leader';
   if (currentTerm !== fromTerm) {
     const what = isLeader ? `steps down as leader of term ${fromTerm}` : `gives up its candidacy in term ${fromTerm}`;

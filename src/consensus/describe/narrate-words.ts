@@ -2,14 +2,14 @@
  * Describes Raft's commands, entries and values.
  */
 import { unreachable } from '../../base/assert.ts';
-import { tellConfiguration } from './words.ts';
+import { describeConfiguration } from './words.ts';
 import { listOf } from '../../system-interface/words.ts';
 import type { Command, Operation, Request } from '../log/command.ts';
 import type { Entry } from '../log/entry.ts';
 import type { Value } from '../log/value.ts';
 
 /** Returns text such as `put x=1`. The empty entry of a new leader is a `no-op`. */
-export function tellCommand(command: Command | Request | null): string {
+export function describeCommand(command: Command | Request | null): string {
   if (command === null) return 'no-op';
   switch (command.type) {
     case 'get':
@@ -17,15 +17,15 @@ export function tellCommand(command: Command | Request | null): string {
     case 'append':
     case 'delete':
     case 'compareAndSet':
-      return tellOperation(command);
+      return describeOperation(command);
     case 'openSession':
       return 'open a session';
     case 'inSession': {
       const { session, sequence, operation } = command;
-      return `${tellOperation(operation)} as operation ${sequence} of session ${session}`;
+      return `${describeOperation(operation)} as operation ${sequence} of session ${session}`;
     }
     case 'configuration':
-      return `configuration: ${tellConfiguration(command)}`;
+      return `configuration: ${describeConfiguration(command)}`;
     case 'read': {
       const { key, way, atLeast } = command;
       return `read ${key} (${way}${atLeast === 0 ? '' : `, at index ${atLeast} or later`})`;
@@ -49,7 +49,7 @@ export function tellCommand(command: Command | Request | null): string {
   }
 }
 
-function tellOperation(operation: Operation): string {
+function describeOperation(operation: Operation): string {
   switch (operation.type) {
     case 'get':
       return `get ${operation.key}`;
@@ -69,12 +69,12 @@ function tellOperation(operation: Operation): string {
 }
 
 /** `term 2, put x=1` */
-export function tellEntry({ term, command }: Pick<Entry, 'term' | 'command'>): string {
-  return `term ${term}, ${tellCommand(command)}`;
+export function describeEntry({ term, command }: Pick<Entry, 'term' | 'command'>): string {
+  return `term ${term}, ${describeCommand(command)}`;
 }
 
 /** `5 pieces`, `1 piece` */
-export function tellPieces(count: number): string {
+export function describePieces(count: number): string {
   return count === 1 ? '1 piece' : `${count} pieces`;
 }
 

@@ -9,9 +9,9 @@ import type { Role } from '../../facts/views.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { LogCell, NodePicture, PeerPicture, Pictures } from '../../system-interface/picture.ts';
 import { SharedLog } from '../../system-interface/shared-log.ts';
-import type { TellCommand } from './changes.ts';
+import type { DescribeCommand } from './changes.ts';
 
-export function picturesOf(contract: NodeContract, tellCommand: TellCommand): Pictures {
+export function picturesOf(contract: NodeContract, describeCommand: DescribeCommand): Pictures {
   const journals = new Map<NodeId, JournalMirror>();
   const drawn = new Map<NodeId, Drawn>();
   const views = new Map<unknown, NodeState>();
@@ -38,7 +38,7 @@ export function picturesOf(contract: NodeContract, tellCommand: TellCommand): Pi
       const before = drawn.get(node);
       const { lastIndex } = view.log;
       const durableIndex = Math.min(journals.get(node)?.durableIndex ?? lastIndex, lastIndex);
-      const picture = new ConsensusPicture(view, { durableIndex, members, tellCommand }, before);
+      const picture = new ConsensusPicture(view, { durableIndex, members, describeCommand }, before);
       if (before?.state === view && before.picture.shows(picture)) return before.picture;
       drawn.set(node, { state: view, picture, adopted: view.adopted });
       return picture;
@@ -58,7 +58,7 @@ interface Background {
   readonly durableIndex: number;
   /** Of systems whose members never change. */
   readonly members: readonly NodeId[];
-  readonly tellCommand: TellCommand;
+  readonly describeCommand: DescribeCommand;
 }
 
 class ConsensusPicture implements NodePicture {
@@ -74,10 +74,10 @@ class ConsensusPicture implements NodePicture {
   readonly peers: readonly PeerPicture[];
   readonly members: readonly NodeId[];
   readonly log: SharedLog<LogEntry>;
-  private readonly tellCommand: TellCommand;
+  private readonly describeCommand: DescribeCommand;
 
   /** Shares all parts that have not changed with the previous picture. */
-  constructor(state: NodeState, { durableIndex, members, tellCommand }: Background, before: Drawn | undefined) {
+  constructor(state: NodeState, { durableIndex, members, describeCommand }: Background, before: Drawn | undefined) {
     const { log, adopted } = state;
     this.role = state.role;
     this.term = state.currentTerm;
@@ -92,7 +92,7 @@ class ConsensusPicture implements NodePicture {
     if (before?.adopted === adopted && before !== undefined) this.members = before.picture.members;
     else this.members = adopted === undefined ? members : membersOf(adopted.configuration);
     this.log = logOf(state, before);
-    this.tellCommand = tellCommand;
+    this.describeCommand = describeCommand;
   }
 
   get firstIndex(): number {
@@ -102,7 +102,7 @@ class ConsensusPicture implements NodePicture {
   cell(index: number): LogCell | null {
     if (index < this.firstIndex || index > this.lastIndex) return null;
     const entry = this.log.entryAt(index);
-    return entry === undefined ? null : { index, term: entry.term, text: this.tellCommand(entry.command) };
+    return entry === undefined ? null : { index, term: entry.term, text: this.describeCommand(entry.command) };
   }
 
   sharedUpTo(other: NodePicture): number {

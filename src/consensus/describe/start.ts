@@ -3,7 +3,7 @@ import type { NodeView } from '../../facts/views.ts';
 import type { Change } from '../../kernel/trace.ts';
 import type { NodeId } from '../../protocol.ts';
 import { entriesOf, voteOf } from './aspects.ts';
-import { tellMembership, tellSnapshot } from './words.ts';
+import { describeMembership, describeSnapshot } from './words.ts';
 
 /** The node before it crashed, and how its log has changed since then. */
 export interface EarlierLife {
@@ -17,7 +17,7 @@ export interface EarlierLife {
 }
 
 /** `before` is null when the node starts for the first time. */
-export function tellStart(node: NodeView, before: EarlierLife | null): readonly Change[] {
+export function describeStart(node: NodeView, before: EarlierLife | null): readonly Change[] {
   const { currentTerm, votedFor, log, configuration } = node;
   const text = startOf(node);
   if (before !== null) {
@@ -33,8 +33,8 @@ function startOf({ id, currentTerm, log, snapshot, configuration }: NodeView): s
   const { firstIndex, lastIndex } = log;
   const held =
     lastIndex < firstIndex ? 'an empty log' : `a log up to index ${lastIndex} of term ${log.termAt(lastIndex)}`;
-  const behind = snapshot === null ? '' : ` after ${tellSnapshot(snapshot)}`;
-  const self = tellMembership(configuration, id);
+  const behind = snapshot === null ? '' : ` after ${describeSnapshot(snapshot)}`;
+  const self = describeMembership(configuration, id);
   return `starts as a follower in term ${currentTerm} with ${held}${behind}${self === '' ? '' : ` (${self})`}`;
 }
 
@@ -58,15 +58,15 @@ function lostVotes(
 function lostLog({ lastIndex, removedFrom, appendedFrom }: EarlierLife, { log }: NodeView): readonly Change[] {
   const from = Math.min(removedFrom ?? Infinity, appendedFrom ?? Infinity);
   if (from === Infinity) return [];
-  const told: string[] = [];
+  const described: string[] = [];
   if (removedFrom !== null) {
-    told.push(
+    described.push(
       removedFrom === lastIndex
         ? `has lost log entry ${removedFrom}`
         : `has lost log entries ${removedFrom} to ${lastIndex}`,
     );
   }
-  if (appendedFrom !== null) told.push(`has its old log entries from index ${appendedFrom} on again`);
+  if (appendedFrom !== null) described.push(`has its old log entries from index ${appendedFrom} on again`);
   const entries = entriesOf(from, Math.max(lastIndex, log.lastIndex));
-  return [{ text: told.join(' and '), sets: entries, needs: entries, heard: [] }];
+  return [{ text: described.join(' and '), sets: entries, needs: entries, heard: [] }];
 }

@@ -13,21 +13,21 @@ const MOST = 30;
 export function awaitedSlice(
   { event, awaitedSince = 0 }: Violation,
   index: TraceIndex,
-  { limit = MOST, isTold }: Omit<SliceOptions, 'hints'>,
+  { limit = MOST, isShown }: Omit<SliceOptions, 'hints'>,
 ): Slice {
   const news: TracedEvent[] = [];
   for (const traced of index.events) {
     if (traced.event < awaitedSince || traced.event > event) continue;
     const happenings = traced.happenings.filter(isNews);
-    if (happenings.length > 0 && isTold({ ...traced, happenings })) news.push({ ...traced, happenings });
+    if (happenings.length > 0 && isShown({ ...traced, happenings })) news.push({ ...traced, happenings });
   }
-  const told = news.length <= limit ? news : [...news.slice(0, 1), ...news.slice(news.length - limit + 1)];
-  const positions = new Map(told.map((traced, i) => [traced.event, i]));
-  const steps = told.map((traced, i) => {
+  const shown = news.length <= limit ? news : [...news.slice(0, 1), ...news.slice(news.length - limit + 1)];
+  const positions = new Map(shown.map((traced, i) => [traced.event, i]));
+  const steps = shown.map((traced, i) => {
     const cause = positions.get(traced.cause);
     return { traced, because: cause === undefined || cause >= i ? [] : [cause], kind: 'ordinary' as const };
   });
-  return { steps, omitted: news.length - told.length };
+  return { steps, omitted: news.length - shown.length };
 }
 
 function isNews(happening: Happening): boolean {

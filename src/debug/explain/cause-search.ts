@@ -14,7 +14,7 @@ export interface Hints {
 }
 
 /** An event that the search has reached, with the items in it that are causes. */
-export interface Met {
+export interface FoundCause {
   readonly traced: TracedEvent;
   readonly items: readonly Item[];
   /** The distance from the violation, in causes. */
@@ -35,8 +35,8 @@ export class CauseSearch {
   }
 
   /** Returns all events that led to `seeds`, the nearest first. */
-  run(seeds: readonly Item[]): readonly Met[] {
-    const met = new Map<number, Met & { readonly items: Item[] }>();
+  run(seeds: readonly Item[]): readonly FoundCause[] {
+    const cause = new Map<number, FoundCause & { readonly items: Item[] }>();
     /** The items to visit at each distance. */
     const queues: Item[][] = [[...seeds]];
     for (let distance = 0; distance < queues.length; distance++) {
@@ -46,15 +46,15 @@ export class CauseSearch {
         const key = keyOf(item);
         if (this.origins.has(key)) continue;
         const traced = tracedOf(item);
-        const known = met.get(traced.event);
-        if (known === undefined) met.set(traced.event, { traced, items: [item], distance });
+        const known = cause.get(traced.event);
+        if (known === undefined) cause.set(traced.event, { traced, items: [item], distance });
         else known.items.push(item);
         const origins = originsOf(item, this.index, this.hints.answersNeed);
         this.origins.set(key, origins);
         for (const origin of origins) (queues[distance + this.lengthTo(origin)] ??= []).push(origin);
       }
     }
-    return [...met.values()];
+    return [...cause.values()];
   }
 
   private lengthTo(item: Item): number {
@@ -67,7 +67,7 @@ export class CauseSearch {
    * Returns those events of `among` that caused this one, directly or through events that are not in `among`.
    * The result is in ascending order.
    */
-  reasonsOf({ traced, items }: Met, among: ReadonlySet<number>): readonly number[] {
+  reasonsOf({ traced, items }: FoundCause, among: ReadonlySet<number>): readonly number[] {
     const reasons = new Set<number>();
     const passed = new Set<string>();
     const queue: Item[] = items.slice();

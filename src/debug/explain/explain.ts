@@ -42,7 +42,7 @@ export function explain(
   { violation, testCase }: ViolatingRun,
   system: System,
   limit: number | undefined,
-  isToldIn: (events: readonly TracedEvent[]) => (traced: TracedEvent) => boolean,
+  isShownIn: (events: readonly TracedEvent[]) => (traced: TracedEvent) => boolean,
 ): Explanation {
   const trace = new Trace(system.narrate.changes(), MOST_EVENTS);
   const cuts = new CutWatch();
@@ -50,7 +50,7 @@ export function explain(
   const states = new StateAt(violation.event, testCase.plan.nodes, system.narrate);
   const { events } = run(testCase, system, [trace.watch, cuts.watch, ...(isAwaited ? [states.watch] : [])]);
   const traced = trace.events;
-  const slice = sliceIn(traced, cuts, violation, system.narrate, { limit, isTold: isToldIn(traced) });
+  const slice = sliceIn(traced, cuts, violation, system.narrate, { limit, isShown: isShownIn(traced) });
   return { violation, slice, traced, events, forgotten: trace.forgotten, states: isAwaited ? states.states() : [] };
 }
 
@@ -60,10 +60,10 @@ export function sliceIn(
   cuts: CutWatch,
   violation: Violation,
   { background = [], answersNeed }: Pick<Narrator, 'background' | 'answersNeed'>,
-  { limit, isTold }: Omit<SliceOptions, 'hints'>,
+  { limit, isShown }: Omit<SliceOptions, 'hints'>,
 ): Slice {
   const index = new TraceIndex(traced);
   return violation.awaitedSince === undefined
-    ? sliceOf(violation, index, cuts, { limit, hints: { background, answersNeed }, isTold })
-    : awaitedSlice(violation, index, { limit, isTold });
+    ? sliceOf(violation, index, cuts, { limit, hints: { background, answersNeed }, isShown })
+    : awaitedSlice(violation, index, { limit, isShown });
 }

@@ -2,20 +2,20 @@
  * Finds lost messages that belong to an explanation. A message belongs to it if other nodes received the same
  * message, and the node that missed it acts later without the information.
  */
-import type { Met } from './cause-search.ts';
+import type { FoundCause } from './cause-search.ts';
 import type { Loss, Placed, TraceIndex } from './trace-index.ts';
 
 /**
  * Returns the lost messages that led to a change in `met`: the change depends on the absence of something
  * that the message would have brought. Returns at most one message for each link.
  */
-export function lossesOf(met: readonly Met[], index: TraceIndex): readonly Loss[] {
-  const changes = met.flatMap(({ items }) => items.flatMap((item) => (item.type === 'change' ? [item.placed] : [])));
+export function lossesOf(causes: readonly FoundCause[], index: TraceIndex): readonly Loss[] {
+  const changes = causes.flatMap(({ items }) => items.flatMap((item) => (item.type === 'change' ? [item.placed] : [])));
   const lacking = changes.filter(({ change }) => change.lacks !== undefined);
-  const told = new Set<string>();
+  const shown = new Set<string>();
   return index.losses.filter((loss) => {
     const { node, from } = loss;
-    if (told.has(`${from}>${node}`)) return false;
+    if (shown.has(`${from}>${node}`)) return false;
     const brought = changes.filter(
       (placed) =>
         placed.node !== node &&
@@ -29,7 +29,7 @@ export function lossesOf(met: readonly Met[], index: TraceIndex): readonly Loss[
         placed.traced.event > loss.traced.event &&
         brought.some(({ change }) => change.sets.some((aspect) => lacks(placed, aspect, index))),
     );
-    if (isLacking) told.add(`${from}>${node}`);
+    if (isLacking) shown.add(`${from}>${node}`);
     return isLacking;
   });
 }

@@ -7,10 +7,10 @@ import { unreachable } from '../../base/assert.ts';
 import type { FaultAction } from '../../kernel/plan.ts';
 import type { Change, Happening, TracedEvent } from '../../kernel/trace.ts';
 import type { NodeId } from '../../protocol.ts';
-import type { Met } from './cause-search.ts';
+import type { FoundCause } from './cause-search.ts';
 
 /** `faults` are the faults that the explanation mentions. They are always kept. */
-export function pruned({ traced, items }: Met, isSeed: boolean, faults: ReadonlySet<FaultAction>): TracedEvent {
+export function pruned({ traced, items }: FoundCause, isSeed: boolean, faults: ReadonlySet<FaultAction>): TracedEvent {
   const crashed = new Set<NodeId>();
   const changes = new Set<Change>();
   const asked = new Set<number>();

@@ -6,14 +6,14 @@
 import { at } from '../../base/assert.ts';
 import type { Violation } from '../../facts/checker.ts';
 import type { TracedEvent } from '../../kernel/trace.ts';
-import { CauseSearch, type Hints, type Met } from './cause-search.ts';
+import { CauseSearch, type Hints, type FoundCause } from './cause-search.ts';
 import type { CutWatch } from './cut-watch.ts';
 import { lossesOf } from './losses.ts';
 import { eventItem, type Item, standingItems } from './origins.ts';
 import { pruned } from './prune.ts';
 import { kindOf, type StepKind } from './step-kind.ts';
 import { summarized } from './summary.ts';
-import { causesOf, onlySome, type Told, withLosses } from './told.ts';
+import { causesOf, onlySome, type ShownStep, withLosses } from './shown-steps.ts';
 import type { Loss, TraceIndex } from './trace-index.ts';
 
 export interface SliceStep {
@@ -41,18 +41,18 @@ export interface SliceOptions {
    * Whether the event can be described. An event that cannot is left out, and its causes are attributed to
    * the events that it caused.
    */
-  readonly isTold: (traced: TracedEvent) => boolean;
+  readonly isShown: (traced: TracedEvent) => boolean;
 }
 
 export function sliceOf(violation: Violation, index: TraceIndex, cuts: CutWatch, options: SliceOptions): Slice {
   const seeds = new Set([violation.event, ...(violation.involves ?? [])]);
   const search = new CauseSearch(index, options.hints);
-  const met = search.run(seedsOf(violation, index, options.hints));
+  const found = search.run(seedsOf(violation, index, options.hints));
   const aboutClients = [...seeds].some((event) =>
     index.at(event)?.happenings.some(({ type }) => type === 'returned' || type === 'invoked'),
   );
   const steps = unfolded(
-    met.filter((each) => isStep(each, aboutClients, options)),
+    found.filter((each) => isStep(each, aboutClients, options)),
     violation,
     search,
   );
@@ -61,24 +61,24 @@ export function sliceOf(violation: Violation, index: TraceIndex, cuts: CutWatch,
     0,
     roomForLosses(kept.length, options.limit),
   );
-  const told = withLosses(kept, losses, index, cuts, search);
+  const shown = withLosses(kept, losses, index, cuts, search);
   const faults = new Set(losses.flatMap((loss) => cuts.cutOf(loss)?.action ?? []));
-  const stepsOf = (some: readonly Told[]): readonly SliceStep[] => {
+  const stepsOf = (some: readonly ShownStep[]): readonly SliceStep[] => {
     const because = reduced(causesOf(some));
     return some.map((each, i) => ({
-      traced: each.met === null ? each.traced : pruned(each.met, seeds.has(each.traced.event), faults),
+      traced: each.cause === null ? each.traced : pruned(each.cause, seeds.has(each.traced.event), faults),
       because: at(because, i),
       kind: kindOf(each, seeds, options.hints),
     }));
   };
-  const whole = { steps: stepsOf(told), omitted: steps.length - kept.length };
+  const whole = { steps: stepsOf(shown), omitted: steps.length - kept.length };
   if (options.limit !== undefined) return whole;
-  const chosen = summarized(causesOf(told).map((causes, i) => ({ causes, kind: at(whole.steps, i).kind })));
+  const chosen = summarized(causesOf(shown).map((causes, i) => ({ causes, kind: at(whole.steps, i).kind })));
   return {
     ...whole,
     summary: stepsOf(
       onlySome(
-        told.filter((_, i) => chosen.has(i)),
+        shown.filter((_, i) => chosen.has(i)),
         search,
       ),
     ),
@@ -129,7 +129,7 @@ function seedsOf(
  * Whether the event has something to describe. Client requests count only if the violation is about clients,
  * because the node that receives a request describes it too.
  */
-function isStep({ traced, items }: Met, aboutClients: boolean, { isTold }: SliceOptions): boolean {
+function isStep({ traced, items }: FoundCause, aboutClients: boolean, { isShown }: SliceOptions): boolean {
   return items.some((item) => {
     switch (item.type) {
       case 'change':
@@ -139,13 +139,13 @@ function isStep({ traced, items }: Met, aboutClients: boolean, { isTold }: Slice
       case 'asked':
         return aboutClients;
       case 'event':
-        return isTold(traced);
+        return isShown(traced);
     }
   });
 }
 
 /** Omits steps in which a node only learns that its own earlier change is durable. */
-function unfolded(steps: readonly Met[], violation: Violation, search: CauseSearch): readonly Met[] {
+function unfolded(steps: readonly FoundCause[], violation: Violation, search: CauseSearch): readonly FoundCause[] {
   const byEvent = new Map(steps.map((step) => [step.traced.event, step]));
   const events = new Set(byEvent.keys());
   return steps.filter((step) => {

@@ -1,7 +1,7 @@
 /** Classifies the steps of an explanation, so that a summary can leave out ordinary ones. */
 import type { Happening } from '../../kernel/trace.ts';
 import type { Hints } from './cause-search.ts';
-import type { Told } from './told.ts';
+import type { ShownStep } from './shown-steps.ts';
 
 /**
  * - `violation`: the event of the violation, or an event that it contradicts
@@ -13,17 +13,17 @@ export type StepKind = 'violation' | 'fault' | 'turningPoint' | 'timeout' | 'ord
 
 /** `seeds` are the event of the violation and the events that it contradicts. */
 export function kindOf(
-  { traced, met }: Told,
+  { traced, cause }: ShownStep,
   seeds: ReadonlySet<number>,
   { background, answersNeed = [] }: Hints,
 ): StepKind {
-  if (met === null) return 'fault';
+  if (cause === null) return 'fault';
   if (seeds.has(traced.event)) return 'violation';
   if (traced.happenings.some(({ type }) => FAULTS.includes(type))) return 'fault';
   const [first] = traced.happenings;
   if (first?.type === 'stepped' && first.event.type === 'timer' && first.changes.length === 0) return 'timeout';
   const conditions = [...background, ...answersNeed];
-  const isCondition = met.items.some(
+  const isCondition = cause.items.some(
     (item) => item.type === 'change' && conditions.includes(item.aspect.split('/')[0] ?? ''),
   );
   return isCondition ? 'turningPoint' : 'ordinary';

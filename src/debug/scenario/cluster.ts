@@ -12,7 +12,7 @@ import type { Configuration } from '../../consensus/log/configuration.ts';
 import type { Entry } from '../../consensus/log/entry.ts';
 import type { LogIndex, RaftState, Role, Term } from '../../systems/raft/node/state.ts';
 import type { Value } from '../../consensus/log/value.ts';
-import { type Filter, type InFlight, select, tellFilter } from './messages.ts';
+import { type Filter, type InFlight, select, describeFilter } from './messages.ts';
 import type { Observed } from './observed.ts';
 import type { Client, Proposal } from './proposal.ts';
 import { Requests } from './requests.ts';
@@ -452,7 +452,7 @@ export class Cluster {
     if (first !== undefined) return first.name;
     const names = [...this.script.inFlight.keys()];
     return this.checks.failed(
-      `a message in flight: ${tellFilter(what)}`,
+      `a message in flight: ${describeFilter(what)}`,
       names.length === 0 ? 'no message is in flight' : `in flight: ${names.join(', ')}`,
     );
   }

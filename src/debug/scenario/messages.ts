@@ -40,13 +40,13 @@ export function select(inFlight: ReadonlyMap<string, Envelope>, filter: Filter):
 }
 
 /** Describes a filter, such as "appendEntries from node 1 to node 2". */
-export function tellFilter({ from, to, kind, where }: Filter): string {
-  const sender = from === undefined ? '' : ` from ${tellNodes(from)}`;
-  const receiver = to === undefined ? '' : ` to ${tellNodes(to)}`;
+export function describeFilter({ from, to, kind, where }: Filter): string {
+  const sender = from === undefined ? '' : ` from ${describeNodes(from)}`;
+  const receiver = to === undefined ? '' : ` to ${describeNodes(to)}`;
   return `${kind ?? 'message'}${sender}${receiver}${where === undefined ? '' : ' that meets the condition'}`;
 }
 
-function tellNodes(nodes: NodeId | readonly NodeId[]): string {
+function describeNodes(nodes: NodeId | readonly NodeId[]): string {
   return typeof nodes === 'number' ? `node ${nodes}` : `nodes ${nodes.join(', ')}`;
 }
 

@@ -35,8 +35,8 @@ export function findOverwritten(observed: Observed, nodes: readonly NodeId[]): r
     }
     const { term, command } = first.entry;
     for (const [hash, now] of holders) {
-      const isHarm = now.on.includes(first.node) || later.some(({ entry }) => entry.hash === hash);
-      if (isHarm) found.push({ index, applied: { term, command, by: first.node }, now });
+      const isLost = now.on.includes(first.node) || later.some(({ entry }) => entry.hash === hash);
+      if (isLost) found.push({ index, applied: { term, command, by: first.node }, now });
     }
   }
   return found.sort((a, b) => a.index - b.index || a.now.term - b.now.term);

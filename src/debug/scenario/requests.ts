@@ -3,7 +3,7 @@
  * the request that was refused.
  */
 import type { Answer, NodeId } from '../../protocol.ts';
-import { tellCommand } from '../../consensus/describe/narrate-words.ts';
+import { describeCommand } from '../../consensus/describe/narrate-words.ts';
 import type { Request, Result } from '../../consensus/log/command.ts';
 import { type Proposal, proposalAnswered } from './proposal.ts';
 
@@ -56,7 +56,7 @@ function isRefused({ isReceived, answer }: Asked): boolean {
 
 /** Returns null if the request was executed. */
 function obstacleOf({ node, command, isReceived, answer }: Asked): string | null {
-  const request = `the request to ${tellCommand(command)}`;
+  const request = `the request to ${describeCommand(command)}`;
   if (!isReceived) return `node ${node} was down and did not receive ${request}`;
   const given = answer();
   switch (given?.type) {

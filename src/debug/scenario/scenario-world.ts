@@ -72,7 +72,7 @@ export class ScenarioWorld {
 
   /** Adds a sentence to the story, which appears in the output. */
   tell(text: string): void {
-    this.tellViolations();
+    this.recordViolations();
     this.story.push({ type: 'text', text });
   }
 
@@ -101,7 +101,7 @@ export class ScenarioWorld {
 
   /** Internal: adds a check to the story. Returns whether it passed. */
   record(description: string, passed: boolean, detail: string): boolean {
-    this.tellViolations();
+    this.recordViolations();
     const check = { description, passed, detail };
     this.checks.push(check);
     this.story.push({ type: 'check', check });
@@ -119,11 +119,11 @@ export class ScenarioWorld {
       const overwritten = overwrittenIn(observed, nodes);
       return { name, violations: outcome.violations, overwritten, digest: outcome.digest, case: recorded };
     });
-    this.tellViolations();
+    this.recordViolations();
     return played;
   }
 
-  private tellViolations(): void {
+  private recordViolations(): void {
     for (const stage of this.stages) {
       const { violations } = stage.script;
       for (const violation of violations.slice(stage.told)) this.story.push({ type: 'violation', violation });

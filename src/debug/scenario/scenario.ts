@@ -52,7 +52,7 @@ export function playScenario(played: Scenario, options: PlayOptions = {}): Scena
     }
   } catch (error) {
     if (!(error instanceof ScriptEnded))
-      world.record('the script ran to its end', false, `it threw ${tellError(error)}`);
+      world.record('the script ran to its end', false, `it threw ${describeError(error)}`);
     else if (!world.hasFailed) world.record('the script ran to its end', false, error.message);
   }
   const { checks, story } = world;
@@ -89,7 +89,7 @@ function digestOf(digests: readonly string[]): string {
 }
 
 /** Adds the line of the script that threw the error. */
-function tellError(error: unknown): string {
+function describeError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const where = error.stack
     ?.split('\n')

@@ -19,7 +19,10 @@ export interface Aim {
 }
 
 export function aimAt(testCase: Case, target: Target, system: System): Aim {
-  return { target, sparesTheUnbroken: testCase.plan.mutant !== undefined && isHarmless(unbroken(testCase), system) };
+  return {
+    target,
+    sparesTheUnbroken: testCase.plan.mutant !== undefined && causesNoDamage(unbroken(testCase), system),
+  };
 }
 
 /**
@@ -34,11 +37,11 @@ export function violationIn(
   const { violations } = run(testCase, system);
   const found = violations.find(({ signature }) => signature === target.signature);
   if (found === undefined) return null;
-  if (sparesTheUnbroken && !isHarmless(unbroken(testCase), system)) return null;
+  if (sparesTheUnbroken && !causesNoDamage(unbroken(testCase), system)) return null;
   return { timeUs: found.timeUs, event: found.event };
 }
 
-function isHarmless(testCase: Case, system: System): boolean {
+function causesNoDamage(testCase: Case, system: System): boolean {
   const { violations, unknown } = run(testCase, system);
   return violations.length === 0 && unknown === null;
 }

@@ -43,9 +43,10 @@ export function* shrinking(from: FailingCase, system: System): Conversation {
   /** Created on first use, for all starts that find no other seed. */
   let plain: FailingCase | null = null;
   for (let start = 1; start <= starts && beyondCalm(best.testCase) > SMALL; start++) {
-    const lucky = yield* otherLuck(from, start);
-    const world = lucky === null ? (plain ??= yield* shrinkWorld(cut, system)) : yield* shrinkWorld(lucky, system);
-    const other = yield* shrinkOnce(yield* leaveToLuck(world, start, system), system);
+    const reseeded = yield* otherDecisions(from, start);
+    const world =
+      reseeded === null ? (plain ??= yield* shrinkWorld(cut, system)) : yield* shrinkWorld(reseeded, system);
+    const other = yield* shrinkOnce(yield* shrinkOverSeeds(world, start, system), system);
     if (isSmaller(other.testCase, best.testCase)) best = other;
   }
   return yield* tidy(best, system);
@@ -56,20 +57,20 @@ export function* shrinking(from: FailingCase, system: System): Conversation {
  * that cause each other, so that none can be removed. Another seed may give a run without them. Each start
  * uses different seeds and gets a different result.
  */
-function* leaveToLuck(world: FailingCase, start: number, system: System): Conversation {
-  const luck = otherSeeds(SEEDS_A_STEP, start * SEEDS_A_START * STARTS);
-  const fewer = yield* reduce(yield* reduce(world, faults, luck), nodes(system), luck);
-  return yield* reduce(fewer, complications(system), luck);
+function* shrinkOverSeeds(world: FailingCase, start: number, system: System): Conversation {
+  const seeds = otherSeeds(SEEDS_A_STEP, start * SEEDS_A_START * STARTS);
+  const fewer = yield* reduce(yield* reduce(world, faults, seeds), nodes(system), seeds);
+  return yield* reduce(fewer, complications(system), seeds);
 }
 
 /**
  * Searches for another seed that shows the violation. Every second start also keeps the part of the plan
  * after the original violation, unless the run is long.
  */
-function* otherLuck(from: FailingCase, start: number): Conversation<FailingCase | null> {
+function* otherDecisions(from: FailingCase, start: number): Conversation<FailingCase | null> {
   const { testCase } = from.event > LONG_EVENTS || start % 2 === 1 ? cutBehind(from) : from;
-  const luck = otherSeeds(SEEDS_A_START, (start - 1) * SEEDS_A_START);
-  const taken = yield* tryAny('other seeds', luck.count, (i) => luck.vary(testCase, i));
+  const seeds = otherSeeds(SEEDS_A_START, (start - 1) * SEEDS_A_START);
+  const taken = yield* tryAny('other seeds', seeds.count, (i) => seeds.vary(testCase, i));
   return taken?.failing ?? null;
 }
 
@@ -99,8 +100,8 @@ function* shrinkOnce(from: FailingCase, system: System): Conversation {
 
 function* shrinkWorld(from: FailingCase, system: System): Conversation {
   let failing = from;
-  const luck = from.testCase.choices.fallback === 'seeded' ? otherSeeds(SEEDS_A_COMPLICATION) : NO_VARIANTS;
-  failing = yield* reduce(failing, complications(system), luck);
+  const seeds = from.testCase.choices.fallback === 'seeded' ? otherSeeds(SEEDS_A_COMPLICATION) : NO_VARIANTS;
+  failing = yield* reduce(failing, complications(system), seeds);
   failing = yield* reduce(failing, faults);
   return yield* reduce(failing, nodes(system));
 }

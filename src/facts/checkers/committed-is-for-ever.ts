@@ -44,11 +44,11 @@ export class CommittedIsForEver implements Checker {
     for (let index = Math.max(previous + 1, log.firstIndex - 1); index <= last; index++) {
       const committed = this.context.ghosts.committed(index);
       if (committed !== undefined && committed.prefixHash !== log.prefixHashAt(index))
-        this.tellDiffering(node, index, committed);
+        this.reportDiffering(node, index, committed);
     }
   }
 
-  private tellDiffering(
+  private reportDiffering(
     { id, log }: NodeView,
     index: number,
     before: { readonly term: number; readonly event: number },

@@ -22,7 +22,7 @@ export class ConfigurationRules implements Checker {
   onConfiguration(node: NodeView, _previous: ConfigurationView, used: ConfigurationView): void {
     const { id, configuration } = node;
     if (isSame(configuration, used)) return;
-    this.tell(
+    this.reportViolation(
       node,
       'not-the-newest-in-the-log',
       'configuration',
@@ -44,7 +44,7 @@ export class ConfigurationRules implements Checker {
     if (role !== 'leader') return;
     const start = `Node ${id}, the leader of term ${currentTerm}, appended a configuration at index ${entry.index}`;
     if (!this.isCommitted(node, previous)) {
-      this.tell(
+      this.reportViolation(
         node,
         'two-changes-at-once',
         'append',
@@ -52,7 +52,7 @@ export class ConfigurationRules implements Checker {
         `${start} although the previous one, at index ${previous.index}, was not committed.`,
       );
     } else if (!isOfTerm(log, commitIndex, currentTerm)) {
-      this.tell(
+      this.reportViolation(
         node,
         'no-entry-of-this-term-committed',
         'append',
@@ -60,7 +60,7 @@ export class ConfigurationRules implements Checker {
         `${start} although no entry of its own term was committed yet.`,
       );
     } else if (!quorumsMeet(previous, entry)) {
-      this.tell(
+      this.reportViolation(
         node,
         'quorums-do-not-meet',
         'append',
@@ -82,7 +82,7 @@ export class ConfigurationRules implements Checker {
     );
   }
 
-  private tell(node: NodeView, clause: string, kind: string, source: string, message: string): void {
+  private reportViolation(node: NodeView, clause: string, kind: string, source: string, message: string): void {
     this.context.report({ checker: this, clause, kinds: [kind], message, source, node: node.id });
   }
 }

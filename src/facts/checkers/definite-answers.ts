@@ -20,7 +20,8 @@ export class DefiniteAnswers implements Checker {
 
   onEffect(node: NodeView, index: number, asked: Asked, tookEffect: boolean): void {
     if (!tookEffect || asked.client === null) return;
-    if (this.failed[asked.id] === true) this.tell(asked, 'took-effect-after-failing', 'apply', index, node.id);
+    if (this.failed[asked.id] === true)
+      this.reportViolation(asked, 'took-effect-after-failing', 'apply', index, node.id);
     else this.effects[asked.id] = index;
   }
 
@@ -31,10 +32,10 @@ export class DefiniteAnswers implements Checker {
   onFailed(asked: Asked): void {
     this.failed[asked.id] = true;
     const index = this.effects[asked.id];
-    if (index !== undefined) this.tell(asked, 'failed-after-taking-effect', 'reply', index);
+    if (index !== undefined) this.reportViolation(asked, 'failed-after-taking-effect', 'reply', index);
   }
 
-  private tell({ client, number }: Asked, clause: string, kind: string, index: number, node?: number): void {
+  private reportViolation({ client, number }: Asked, clause: string, kind: string, index: number, node?: number): void {
     const message =
       `Operation ${number} of client ${client ?? 'nobody'} took effect at index ${index}, ` +
       'but its client was told that it had definitely failed.';

@@ -26,55 +26,59 @@ export class IndexOrder implements Checker {
   ): void {
     const { currentTerm, commitIndex, lastApplied, log } = node;
     const snapshot = node.snapshot?.index ?? 0;
-    if (currentTerm < termBefore) this.tellFall(node, 'term-fell', termBefore, currentTerm);
-    else if (commitIndex < commitBefore) this.tellFall(node, 'commit-fell', commitBefore, commitIndex);
-    else if (snapshot < snapshotBefore) this.tellFall(node, 'snapshot-fell', snapshotBefore, snapshot);
-    else if (lastApplied < appliedBefore) this.tellFall(node, 'applied-fell', appliedBefore, lastApplied);
+    if (currentTerm < termBefore) this.reportFall(node, 'term-fell', termBefore, currentTerm);
+    else if (commitIndex < commitBefore) this.reportFall(node, 'commit-fell', commitBefore, commitIndex);
+    else if (snapshot < snapshotBefore) this.reportFall(node, 'snapshot-fell', snapshotBefore, snapshot);
+    else if (lastApplied < appliedBefore) this.reportFall(node, 'applied-fell', appliedBefore, lastApplied);
     if (
       log.firstIndex - 1 > snapshot ||
       snapshot > lastApplied ||
       lastApplied > commitIndex ||
       commitIndex > log.lastIndex
     ) {
-      this.tellDisorder(node, snapshot);
+      this.reportDisorder(node, snapshot);
     }
   }
 
-  private tellDisorder(
+  private reportDisorder(
     { id, commitIndex, lastApplied, log: { firstIndex, lastIndex } }: NodeView,
     snapshot: number,
   ): void {
     if (firstIndex - 1 > snapshot) {
-      this.tell(
+      this.reportViolation(
         id,
         'compacted-beyond-snapshot',
         `has a log that starts at index ${firstIndex}, but its snapshot ends at index ${snapshot}`,
       );
     }
     if (snapshot > lastApplied) {
-      this.tell(
+      this.reportViolation(
         id,
         'snapshot-beyond-applied',
         `has a snapshot up to index ${snapshot}, but has applied the log only up to index ${lastApplied}`,
       );
     }
     if (lastApplied > commitIndex) {
-      this.tell(
+      this.reportViolation(
         id,
         'applied-beyond-commit',
         `has applied the log up to index ${lastApplied}, beyond its commit index ${commitIndex}`,
       );
     }
     if (commitIndex > lastIndex) {
-      this.tell(id, 'commit-beyond-log', `has commit index ${commitIndex}, but its log ends at index ${lastIndex}`);
+      this.reportViolation(
+        id,
+        'commit-beyond-log',
+        `has commit index ${commitIndex}, but its log ends at index ${lastIndex}`,
+      );
     }
   }
 
-  private tellFall({ id }: NodeView, clause: keyof typeof FALLS, from: number, to: number): void {
-    this.tell(id, clause, FALLS[clause](from, to));
+  private reportFall({ id }: NodeView, clause: keyof typeof FALLS, from: number, to: number): void {
+    this.reportViolation(id, clause, FALLS[clause](from, to));
   }
 
-  private tell(node: NodeId, clause: string, what: string): void {
+  private reportViolation(node: NodeId, clause: string, what: string): void {
     const message = `Node ${node} ${what}.`;
     this.context.report({ checker: this, clause, kinds: ['step'], message, source: 'Raft Fig. 2, §5.3, §7', node });
   }

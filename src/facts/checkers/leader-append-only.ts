@@ -29,10 +29,10 @@ export class LeaderAppendOnly implements Checker {
   }
 
   onAppend(node: NodeView, index: number, term: number): void {
-    if (term !== node.currentTerm && node.role === 'leader') this.tellForeignTerm(node, index, term);
+    if (term !== node.currentTerm && node.role === 'leader') this.reportForeignTerm(node, index, term);
   }
 
-  private tellForeignTerm(node: NodeView, index: number, term: number): void {
+  private reportForeignTerm(node: NodeView, index: number, term: number): void {
     this.context.report({
       checker: this,
       clause: 'foreign-term-appended',

@@ -19,7 +19,12 @@ export class LeaderCompleteness implements Checker {
   onLeader(node: NodeView): void {
     const index = this.context.ghosts.committedBelow(node.currentTerm);
     if (!this.lacks(node, index)) return;
-    this.tell(node, index, 'becomeLeader', `Node ${node.id} became leader of term ${node.currentTerm}, but its log`);
+    this.reportViolation(
+      node,
+      index,
+      'becomeLeader',
+      `Node ${node.id} became leader of term ${node.currentTerm}, but its log`,
+    );
   }
 
   onCommit(node: NodeView): void {
@@ -31,7 +36,7 @@ export class LeaderCompleteness implements Checker {
     const index = Math.min(node.commitIndex, ghosts.committedIndex);
     for (const leader of ghosts.leaders) {
       if (leader.currentTerm <= node.currentTerm || !this.lacks(leader, index)) continue;
-      this.tell(
+      this.reportViolation(
         leader,
         index,
         'commit',
@@ -47,7 +52,7 @@ export class LeaderCompleteness implements Checker {
     return !this.context.ghosts.isIn(log, index);
   }
 
-  private tell(leader: NodeView, index: number, kind: string, what: string): void {
+  private reportViolation(leader: NodeView, index: number, kind: string, what: string): void {
     const { ghosts, report } = this.context;
     const { term = 0, leaderTerm = 0, event } = ghosts.committed(index) ?? {};
     const inTerm = leaderTerm === term ? '' : ` in term ${leaderTerm}`;

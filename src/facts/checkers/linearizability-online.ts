@@ -68,10 +68,10 @@ export class LinearizabilityOnline implements Checker {
     if (!isHighest && (behind === null || position >= behind.position)) return;
     const completed = { asked, position, value, calledUs, answeredUs: moment.nowUs, event: moment.event };
     if (isHighest) this.highest = completed;
-    if (behind !== null && position < behind.position) this.tell(completed, behind, started.event);
+    if (behind !== null && position < behind.position) this.reportViolation(completed, behind, started.event);
   }
 
-  private tell(completed: Completed, behind: Completed, began: number): void {
+  private reportViolation(completed: Completed, behind: Completed, began: number): void {
     const { asked, position } = completed;
     const [clause, what] =
       asked.kind === 'read' || asked.way !== 'log'

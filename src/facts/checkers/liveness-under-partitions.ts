@@ -120,7 +120,7 @@ export class LivenessUnderPartitions implements Checker {
     this.leadLostUs = moment.nowUs;
     if (moment.nowUs - this.sinceUs > this.spanUs) this.beginNow();
     if (++this.leadsLost >= RESTLESS)
-      this.tell('leader-does-not-stay', `lost its leader ${this.leadsLost} times`, node);
+      this.reportViolation('leader-does-not-stay', `lost its leader ${this.leadsLost} times`, node);
   }
 
   onEnd(): void {
@@ -165,9 +165,9 @@ export class LivenessUnderPartitions implements Checker {
     if (ghosts.leaders.some((each) => this.reachesMajority(each))) return;
     if (waitUs < this.spanUs && !this.couldReturn()) return;
     const [idle] = ghosts.leaders;
-    if (idle === undefined) this.tell('no-leader', 'elected no leader');
+    if (idle === undefined) this.reportViolation('no-leader', 'elected no leader');
     else
-      this.tell(
+      this.reportViolation(
         'leader-without-majority',
         `kept node ${idle.id} as its leader, which is not connected to a majority`,
         idle,
@@ -193,7 +193,7 @@ export class LivenessUnderPartitions implements Checker {
     return reached * 2 > voters.length;
   }
 
-  private tell(clause: string, what: string, node?: NodeView): void {
+  private reportViolation(clause: string, what: string, node?: NodeView): void {
     const connected = this.majority();
     if (connected === undefined) return;
     const message =

@@ -16,10 +16,10 @@ export class LogMatching implements Checker {
   }
 
   onAppend(node: NodeView, index: number, term: number, prefixHash: number): void {
-    if (this.context.ghosts.prefixHash(index, term) !== prefixHash) this.tell(node, index, term);
+    if (this.context.ghosts.prefixHash(index, term) !== prefixHash) this.reportViolation(node, index, term);
   }
 
-  private tell(node: NodeView, index: number, term: number): void {
+  private reportViolation(node: NodeView, index: number, term: number): void {
     const { ghosts, report } = this.context;
     report({
       checker: this,

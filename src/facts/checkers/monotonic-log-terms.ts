@@ -18,7 +18,7 @@ export class MonotonicLogTerms implements Checker {
 
   onAppend(node: NodeView, index: number, term: number): void {
     const before = node.log.termAt(index - 1);
-    if (term < before || term > node.currentTerm) this.tellAppended(node, index, term, before);
+    if (term < before || term > node.currentTerm) this.reportAppended(node, index, term, before);
   }
 
   onBoot({ id, currentTerm, log }: NodeView): void {
@@ -35,7 +35,7 @@ export class MonotonicLogTerms implements Checker {
     });
   }
 
-  private tellAppended(node: NodeView, index: number, term: number, before: number): void {
+  private reportAppended(node: NodeView, index: number, term: number, before: number): void {
     const message =
       term < before
         ? `Node ${node.id} appended an entry of term ${term} at index ${index}, after one of term ${before}.`

@@ -30,7 +30,7 @@ export class PersistBeforeSend implements Checker {
       vote === undefined
         ? 'has no record of that term'
         : `contains ${vote.votedFor === null ? 'no vote' : `a vote for node ${vote.votedFor}`}`;
-    this.tell(
+    this.reportViolation(
       node,
       'vote-not-written',
       'grant',
@@ -43,7 +43,7 @@ export class PersistBeforeSend implements Checker {
     const position =
       vote === undefined ? journal.passedAt(term) : vote.votedFor === candidate ? vote.position : undefined;
     if (position === undefined || position > madeAt || position <= journal.durableLength) return;
-    this.tell(
+    this.reportViolation(
       node,
       'vote-not-durable',
       'grant',
@@ -60,7 +60,7 @@ export class PersistBeforeSend implements Checker {
     if (vote?.votedFor === id && vote.position <= journal.durableLength) return;
     const [clause, why] =
       vote?.votedFor === id ? ['vote-not-durable', 'is not durable'] : ['vote-not-written', 'is not in its journal'];
-    this.tell(
+    this.reportViolation(
       node,
       clause,
       'becomeLeader',
@@ -70,7 +70,7 @@ export class PersistBeforeSend implements Checker {
 
   onAckMade(node: NodeView, term: number, matchIndex: number, journal: JournalView): void {
     const clause = brokenByAck(node, term, matchIndex, journal);
-    if (clause !== null) this.tellAck(node, clause, term, matchIndex, journal);
+    if (clause !== null) this.reportAck(node, clause, term, matchIndex, journal);
   }
 
   onAckLeft(node: NodeView, term: number, matchIndex: number, journal: JournalView, madeAt: number): void {
@@ -81,15 +81,20 @@ export class PersistBeforeSend implements Checker {
     if (madeAt === journal.length && node.currentTerm !== term) return;
     const position = journal.positionOf(matchIndex);
     if (position <= madeAt && position > journal.durableLength)
-      this.tellAck(node, 'entry-not-durable', term, matchIndex, journal);
+      this.reportAck(node, 'entry-not-durable', term, matchIndex, journal);
   }
 
-  private tellAck(node: NodeView, clause: AckClause, term: number, matchIndex: number, journal: JournalView): void {
+  private reportAck(node: NodeView, clause: AckClause, term: number, matchIndex: number, journal: JournalView): void {
     const wrong = WRONG_ACKS[clause](journal, matchIndex);
-    this.tell(node, clause, 'acknowledge', `Node ${node.id} acknowledged index ${matchIndex} in term ${term}${wrong}.`);
+    this.reportViolation(
+      node,
+      clause,
+      'acknowledge',
+      `Node ${node.id} acknowledged index ${matchIndex} in term ${term}${wrong}.`,
+    );
   }
 
-  private tell(node: NodeView, clause: string, kind: string, message: string): void {
+  private reportViolation(node: NodeView, clause: string, kind: string, message: string): void {
     this.context.report({
       checker: this,
       clause,

@@ -20,9 +20,13 @@ export class ReplicationProgress implements Checker {
   onProgress(node: NodeView, follower: NodeId, previous: number, matchIndex: number, nextIndex: number): void {
     const { log } = node;
     if (matchIndex < previous) {
-      this.tell(node, 'match-fell', `lowered matchIndex of node ${follower} from ${previous} to ${matchIndex}`);
+      this.reportViolation(
+        node,
+        'match-fell',
+        `lowered matchIndex of node ${follower} from ${previous} to ${matchIndex}`,
+      );
     } else if (matchIndex >= nextIndex) {
-      this.tell(
+      this.reportViolation(
         node,
         'match-not-below-next',
         `has nextIndex ${nextIndex} for node ${follower}, but it must be above its matchIndex ${matchIndex}`,
@@ -30,13 +34,13 @@ export class ReplicationProgress implements Checker {
     } else if (matchIndex === previous) {
       return;
     } else if (matchIndex > log.lastIndex) {
-      this.tell(
+      this.reportViolation(
         node,
         'match-beyond-log',
         `raised matchIndex of node ${follower} to ${matchIndex}, but its own log ends at index ${log.lastIndex}`,
       );
     } else if (!this.hasHeld(follower, node, matchIndex)) {
-      this.tell(
+      this.reportViolation(
         node,
         'match-never-held',
         `raised matchIndex of node ${follower} from ${previous} to ${
@@ -54,7 +58,7 @@ export class ReplicationProgress implements Checker {
     return prefixHash !== undefined && ghosts.hasHeld(follower, index, prefixHash);
   }
 
-  private tell({ id, currentTerm }: NodeView, clause: string, what: string): void {
+  private reportViolation({ id, currentTerm }: NodeView, clause: string, what: string): void {
     const message = `Node ${id}, the leader of term ${currentTerm}, ${what}.`;
     this.context.report({ checker: this, clause, kinds: ['progress'], message, source: 'Raft §5.3, Fig. 2', node: id });
   }

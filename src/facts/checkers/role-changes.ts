@@ -30,14 +30,14 @@ export class RoleChanges implements Checker {
     const { id, currentTerm, role } = node;
     if (from !== 'leader' || currentTerm > fromTerm || isRemoved(node)) return;
     if (this.checkQuorumUs === null) {
-      this.tell(
+      this.reportViolation(
         node,
         'stepped-down-without-a-higher-term',
         role,
         `Node ${id}, the leader of term ${fromTerm}, became a ${role} of the same term (${currentTerm}).`,
       );
     } else if (role !== 'follower' || withoutQuorumUs < this.checkQuorumUs) {
-      this.tell(
+      this.reportViolation(
         node,
         'stepped-down-with-a-quorum',
         role,
@@ -55,13 +55,18 @@ export class RoleChanges implements Checker {
     if (before === undefined) this.led.set(currentTerm, [id]);
     else if (!before.includes(id)) before.push(id);
     else
-      this.tell(node, 'leader-twice', 'becomeLeader', `Node ${id} became leader of term ${currentTerm} a second time.`);
+      this.reportViolation(
+        node,
+        'leader-twice',
+        'becomeLeader',
+        `Node ${id} became leader of term ${currentTerm} a second time.`,
+      );
   }
 
   onVote(node: NodeView, previous: NodeId | null, previousTerm: number): void {
     const { id, currentTerm, votedFor } = node;
     if (previous === null || previousTerm !== currentTerm) return;
-    this.tell(
+    this.reportViolation(
       node,
       'vote-changed',
       'vote',
@@ -74,7 +79,7 @@ export class RoleChanges implements Checker {
     const { id, currentTerm, leader } = node;
     const known = this.context.ghosts.leaderOf(currentTerm);
     if (known === leader) return;
-    this.tell(
+    this.reportViolation(
       node,
       'wrong-leader-named',
       'follow',
@@ -84,7 +89,7 @@ export class RoleChanges implements Checker {
     );
   }
 
-  private tell(node: NodeView, clause: string, kind: string, message: string): void {
+  private reportViolation(node: NodeView, clause: string, kind: string, message: string): void {
     this.context.report({ checker: this, clause, kinds: [kind], message, source: 'Raft §5.1, §5.2', node: node.id });
   }
 }

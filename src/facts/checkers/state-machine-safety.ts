@@ -31,7 +31,7 @@ export class StateMachineSafety implements Checker {
     if (this.early.size > 0) this.judgeEarly(index);
     const first = this.context.ghosts.applied(index);
     if (first !== undefined && (first.commandHash !== commandHash || first.stateHash !== stateHash)) {
-      this.tellApplied(node, index, first.commandHash === commandHash, first.event);
+      this.reportApplied(node, index, first.commandHash === commandHash, first.event);
     }
   }
 
@@ -47,7 +47,7 @@ export class StateMachineSafety implements Checker {
     this.judge(node, snapshot, 'installSnapshot', 'installed');
   }
 
-  private tellApplied(node: NodeView, index: number, isSameEntry: boolean, firstEvent: number): void {
+  private reportApplied(node: NodeView, index: number, isSameEntry: boolean, firstEvent: number): void {
     const [clause, what] = isSameEntry
       ? ['states-differ', 'the same entry that had been applied there before, but reached a different state']
       : ['entries-differ', 'a different entry than the one that had been applied there before'];
@@ -75,9 +75,9 @@ export class StateMachineSafety implements Checker {
     const start = (): string => `Node ${node.id} ${did} a snapshot up to index ${index}`;
     const committed = ghosts.committed(index);
     if (committed === undefined) {
-      this.tell(node, 'snapshot-of-uncommitted', kind, `${start()}, but that index was never committed.`);
+      this.reportViolation(node, 'snapshot-of-uncommitted', kind, `${start()}, but that index was never committed.`);
     } else if (committed.term !== term) {
-      this.tell(
+      this.reportViolation(
         node,
         'snapshot-of-another-log',
         kind,
@@ -86,7 +86,7 @@ export class StateMachineSafety implements Checker {
         committed.event,
       );
     } else if (!isSamePlaced(snapshot.configuration, ghosts.configurationAt(index))) {
-      this.tell(
+      this.reportViolation(
         node,
         'snapshot-configuration-differs',
         kind,
@@ -102,7 +102,7 @@ export class StateMachineSafety implements Checker {
   private judgeState(node: NodeView, { index, stateHash }: SnapshotView, kind: string): void {
     const { ghosts } = this.context;
     if (ghosts.applied(index)?.stateHash === stateHash) return;
-    this.tell(
+    this.reportViolation(
       node,
       'snapshot-state-differs',
       kind,
@@ -111,7 +111,7 @@ export class StateMachineSafety implements Checker {
     );
   }
 
-  private tell(node: NodeView, clause: string, kind: string, message: string, against?: number): void {
+  private reportViolation(node: NodeView, clause: string, kind: string, message: string, against?: number): void {
     this.context.report({
       checker: this,
       clause,

@@ -105,17 +105,17 @@ export class TransfersSucceed implements Checker {
     const message =
       `The leader of term ${term} handed over to node ${target}, but after ${waitedUs / 1000} ms no ` +
       `majority had voted for it. It had the leader's whole log and no rival, and no fault occurred.`;
-    this.tell('target-not-elected', message, target, event);
+    this.reportViolation('target-not-elected', message, target, event);
   }
 
   private blameLeader({ id, currentTerm }: NodeView, clause: string, did: string, target: NodeId, event: number): void {
     const message =
       `Node ${id}, the leader of term ${currentTerm}, ${did} the transfer of its leadership to node ` +
       `${target}. But node ${target} was running and had the leader's whole log, and no fault occurred.`;
-    this.tell(clause, message, id, event);
+    this.reportViolation(clause, message, id, event);
   }
 
-  private tell(clause: string, message: string, node: NodeId, event: number): void {
+  private reportViolation(clause: string, message: string, node: NodeId, event: number): void {
     const source = 'dissertation §3.10';
     this.context.report({
       checker: this,

@@ -9,13 +9,13 @@ import { getOrAdd } from '../../base/maps.ts';
 import { knowledgeOf } from './guards.ts';
 import type { Operation } from './history.ts';
 import { canonicalText, identityOf } from './identity.ts';
-import { type Machine, NONE } from './machine.ts';
+import { type CompiledModel, NONE } from './compiled-model.ts';
 import { type Guard, type Identity, IMPOSSIBLE, type Model } from './model.ts';
 
 /** The value of `needs` for operations without a guard. */
 const UNGUARDED = -2;
 
-class ModelMachine implements Machine {
+class ModelMachine implements CompiledModel {
   readonly initial: number;
   readonly guardedStates: number;
   readonly junk: number;
@@ -139,7 +139,7 @@ interface Kind {
 const NO_ANSWERS: Map<number, number> = new Map();
 
 export interface Compiled {
-  readonly machine: Machine;
+  readonly machine: CompiledModel;
   /** The kind of each operation. */
   readonly kinds: Ints;
 }

@@ -6,7 +6,7 @@
 import { at } from '../../base/assert.ts';
 import { int, type Ints, ints } from '../../base/ints.ts';
 import { Bags, EMPTY_BAG } from './bags.ts';
-import type { Machine } from './machine.ts';
+import type { CompiledModel } from './compiled-model.ts';
 import { CLOSED, OPEN, OpenOperations, OPTIONAL, USELESS } from './open-operations.ts';
 import { Predecessors } from './predecessors.ts';
 import type { Problem } from './problem.ts';
@@ -51,7 +51,7 @@ export class Course {
   steps = 0;
   /** Null if the events alone determine which operations must come before others. */
   readonly predecessors: Predecessors | null;
-  private readonly machine: Machine;
+  private readonly machine: CompiledModel;
   private readonly kinds: Ints;
   private readonly events: readonly number[];
   private readonly prospects: Prospects;

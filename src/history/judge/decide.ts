@@ -105,7 +105,7 @@ function decideInRealTime<State, Input, Output>(
     precedence,
     model,
   );
-  if (plain?.type === 'violation') return convicted(plain.operations, kept, quick.steps);
+  if (plain?.type === 'violation') return violationOf(plain.operations, kept, quick.steps);
   // With doubted operations, this result is not certain: `clusters.ts` lets them take effect at any later
   // time, which allows more orders than real time does.
   if (plain !== null && doubted === null) return { ...NOTHING, steps: quick.steps };
@@ -124,7 +124,7 @@ function decideInProgramOrder<State, Input, Output>(
   const operations = kept.map((number) => at(view.operations, number));
   const plain = decideByClusters(operations, precedence, model);
   if (plain?.type === 'explained') return NOTHING;
-  if (plain?.type === 'violation') return convicted(plain.operations, kept, 0);
+  if (plain?.type === 'violation') return violationOf(plain.operations, kept, 0);
   return decided(searched(operations, constraints, compile(model, operations), bounds));
 }
 
@@ -142,7 +142,7 @@ function decideAcrossKeys<State, Input, Output>(
   const quick = searched(operations, constraints, compiled, easy(operations, bounds));
   if (quick.verdict !== 'unknown') return decided(quick);
   const suspects = violationOnOneKey(operations, constraints.events, model);
-  if (suspects !== null) return convicted(suspects, kept, quick.steps);
+  if (suspects !== null) return violationOf(suspects, kept, quick.steps);
   return decided(searched(operations, constraints, compiled, bounds), quick.steps);
 }
 
@@ -184,6 +184,6 @@ function decided(found: SearchResult, stepsBefore = 0): Decision {
   return { verdict: found.verdict, reason, suspects: null, steps: found.steps + stepsBefore };
 }
 
-function convicted(operations: readonly number[], kept: readonly number[], steps: number): Decision {
+function violationOf(operations: readonly number[], kept: readonly number[], steps: number): Decision {
   return { verdict: 'violation', reason: null, suspects: operations.map((number) => at(kept, number)), steps };
 }

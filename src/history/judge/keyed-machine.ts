@@ -7,7 +7,7 @@ import { int, type Ints } from '../../base/ints.ts';
 import { addTo, getOrAdd } from '../../base/maps.ts';
 import { compile, type Compiled } from './compile.ts';
 import type { Operation } from './history.ts';
-import { type Machine, NONE } from './machine.ts';
+import { type CompiledModel, NONE } from './compiled-model.ts';
 import { type Model, modelOfKey } from './model.ts';
 
 /** Compiles operations on all keys into one machine. The model does not have to support keys. */
@@ -67,7 +67,7 @@ const NO_GUARDS = {
   leaves: () => NONE,
 };
 
-function keyedMachine(machines: readonly Machine[], { keys, kinds }: KeyedKinds): Machine {
+function keyedMachine(machines: readonly CompiledModel[], { keys, kinds }: KeyedKinds): CompiledModel {
   const initial = Array.from(machines, (machine) => machine.initial);
   /** For each state of this machine, the states of all keys. */
   const states: Ints[] = [initial];

@@ -8,7 +8,7 @@
 import { at } from '../../base/assert.ts';
 import { int, type Ints, ints } from '../../base/ints.ts';
 import { addTo } from '../../base/maps.ts';
-import { type Machine, NONE } from './machine.ts';
+import { type CompiledModel, NONE } from './compiled-model.ts';
 import type { Problem } from './problem.ts';
 
 /** Must be placed. */
@@ -86,7 +86,12 @@ export class OpenOperations {
   }
 }
 
-function useful(open: readonly number[], machine: Machine, kinds: Ints, isOpen: readonly boolean[]): readonly number[] {
+function useful(
+  open: readonly number[],
+  machine: CompiledModel,
+  kinds: Ints,
+  isOpen: readonly boolean[],
+): readonly number[] {
   const wanted = wantedStates(machine, kinds, isOpen);
   return open.filter((operation) => {
     const kind = int(kinds, operation);
@@ -98,7 +103,7 @@ function useful(open: readonly number[], machine: Machine, kinds: Ints, isOpen: 
  * Returns the states that an answered operation needs, directly or through open operations. Returns null if
  * every state may be needed.
  */
-function wantedStates(machine: Machine, kinds: Ints, isOpen: readonly boolean[]): ReadonlySet<number> | null {
+function wantedStates(machine: CompiledModel, kinds: Ints, isOpen: readonly boolean[]): ReadonlySet<number> | null {
   const wanted = new Set<number>();
   /** For each state, the states that open operations need in order to leave it. */
   const asks = new Map<number, number[]>();

@@ -3,7 +3,7 @@
  * differ only in these constraints.
  */
 import type { Ints } from '../../base/ints.ts';
-import type { Machine } from './machine.ts';
+import type { CompiledModel } from './compiled-model.ts';
 
 export interface Constraints {
   /**
@@ -32,7 +32,7 @@ export interface Prefix {
 }
 
 export interface Problem extends Constraints {
-  readonly machine: Machine;
+  readonly machine: CompiledModel;
   /** The kind of each operation. */
   readonly kinds: Ints;
   readonly isOpen: readonly boolean[];

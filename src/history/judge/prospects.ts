@@ -5,17 +5,17 @@
  * state, which may come a thousand operations later.
  */
 import { int, type Ints, ints } from '../../base/ints.ts';
-import { type Machine, NONE } from './machine.ts';
+import { type CompiledModel, NONE } from './compiled-model.ts';
 
 export class Prospects {
-  private readonly machine: Machine;
+  private readonly machine: CompiledModel;
   /** For each state that occurs in guards. */
   private readonly readers: Ints;
   private readonly makers: Ints;
   /** The number of operations that may leave any state. */
   private unguarded = 0;
 
-  constructor(machine: Machine) {
+  constructor(machine: CompiledModel) {
     this.machine = machine;
     this.readers = ints(machine.guardedStates);
     this.makers = ints(machine.guardedStates);

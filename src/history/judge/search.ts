@@ -14,7 +14,7 @@
 import { at } from '../../base/assert.ts';
 import { int } from '../../base/ints.ts';
 import { Course, type Mark } from './course.ts';
-import { type Machine, NONE } from './machine.ts';
+import { type CompiledModel, NONE } from './compiled-model.ts';
 import { OPTIONAL } from './open-operations.ts';
 import type { Bounds, Problem } from './problem.ts';
 import { Twins } from './twins.ts';
@@ -60,7 +60,7 @@ interface Junction extends Mark {
 
 class Search {
   private readonly problem: Problem;
-  private readonly machine: Machine;
+  private readonly machine: CompiledModel;
   private readonly bounds: Bounds;
   private readonly course: Course;
   private readonly visited: Visited;

@@ -6,7 +6,7 @@
  */
 import { at } from '../../base/assert.ts';
 import { int, type Ints, ints } from '../../base/ints.ts';
-import { NONE } from './machine.ts';
+import { NONE } from './compiled-model.ts';
 import type { Predecessors } from './predecessors.ts';
 import type { Problem } from './problem.ts';
 

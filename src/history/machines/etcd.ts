@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import { canonicalText } from '../judge/identity.ts';
 import { IMPOSSIBLE } from '../judge/model.ts';
-import type { Machine } from './request.ts';
+import type { RequestModel } from './request.ts';
 
 const Text = z.string().default('');
 const Whole = z.number().default(0);
@@ -73,7 +73,7 @@ interface Executed {
   readonly results: readonly (readonly (readonly [string, Entry])[] | number | null)[];
 }
 
-export const etcd: Machine<Store> = {
+export const etcd: RequestModel<Store> = {
   name: 'etcd',
   initial: { revision: 1, entries: new Map(), leases: [] },
   step(store, { value }, output, isOpen) {

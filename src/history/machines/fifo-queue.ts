@@ -1,13 +1,13 @@
 /** A queue that returns values in the order in which they were added. */
 import { canonicalText } from '../judge/identity.ts';
 import { IMPOSSIBLE } from '../judge/model.ts';
-import { describeRequest, type Machine } from './request.ts';
+import { describeRequest, type RequestModel } from './request.ts';
 
 /**
  * The state is the text of all values. Each is followed by a line break, which the text of a value never
  * contains.
  */
-export const fifoQueue: Machine<string> = {
+export const fifoQueue: RequestModel<string> = {
   name: 'fifo-queue',
   initial: '',
   step(queue, { f, value }, output, isOpen) {

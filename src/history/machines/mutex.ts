@@ -1,8 +1,8 @@
 /** A lock that one client can hold at a time. */
 import { type Guard, IMPOSSIBLE } from '../judge/model.ts';
-import { describeRequest, type Machine, type Request } from './request.ts';
+import { describeRequest, type RequestModel, type Request } from './request.ts';
 
-export const mutex: Machine<boolean> = {
+export const mutex: RequestModel<boolean> = {
   name: 'mutex',
   initial: false,
   step: (isHeld, { f }) => (isHeld === (f === 'acquire') ? IMPOSSIBLE : !isHeld),

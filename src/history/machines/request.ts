@@ -16,7 +16,7 @@ export interface Request {
 }
 
 /** A model of such operations. Its output is the value of the result. */
-export type Machine<State = unknown> = Model<State, Request>;
+export type RequestModel<State = unknown> = Model<State, Request>;
 
 /** Converts a recording to a history. Failed operations are omitted, because they did not take effect. */
 export function requestHistory({ operations, events }: Recording): History<Request> {

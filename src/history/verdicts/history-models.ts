@@ -13,7 +13,7 @@ import { countedModel } from './counted-model.ts';
 import type { HistoryModelName } from './model-names.ts';
 import { registerModel } from './register-model.ts';
 import { searchedModel } from './searched-model.ts';
-import type { HistoryModel } from './subject.ts';
+import type { HistoryModel } from './judged-history.ts';
 import { transactionModel } from './transaction-model.ts';
 
 export const MODELS: { readonly [name in HistoryModelName]: HistoryModel } = {

@@ -9,7 +9,7 @@ import type { Recording } from '../formats/recording.ts';
 import { MODELS } from './history-models.ts';
 import { likelyModel } from './likely-model.ts';
 import type { HistoryLevel, HistoryModelName } from './model-names.ts';
-import type { HistoryModel, JudgeOptions } from './subject.ts';
+import type { HistoryModel, JudgeOptions } from './judged-history.ts';
 import type { Judged } from './verdict.ts';
 
 export interface JudgeRequest extends JudgeOptions {

@@ -21,7 +21,7 @@ import {
 import { unwrittenReads } from '../judge/unwritten.ts';
 import { judgeCausalValues, nameOf } from './causal-values.ts';
 import { judgeBySearch } from './judge-by-search.ts';
-import type { HistoryModel, Initial, Subject } from './subject.ts';
+import type { HistoryModel, Initial, JudgedHistory } from './judged-history.ts';
 import { type Judged, NOT_EMPTY, withNote } from './verdict.ts';
 
 export function registerModel(name: ModelName): HistoryModel {
@@ -74,7 +74,12 @@ function withCauses(judged: Judged, causes: () => readonly string[]): Judged {
   return { ...judged, verdict: { ...judged.verdict, notes: [...judged.verdict.notes, ...causes()] } };
 }
 
-function modelFor(name: ModelName, history: History<Call, Answer>, { keying }: Subject, initial: Initial): ValueModel {
+function modelFor(
+  name: ModelName,
+  history: History<Call, Answer>,
+  { keying }: JudgedHistory,
+  initial: Initial,
+): ValueModel {
   const plain = valueModel(name, initial.type === 'value' ? initial.value : null);
   const keyed: ValueModel = keying === 'none' ? plain : { ...plain, keyOf: ({ key }) => key };
   if (initial.type === 'value') return keyed;

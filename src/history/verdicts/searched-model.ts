@@ -5,10 +5,10 @@
 import { historyProblem } from '../formats/history-problem.ts';
 import { keyParts } from '../formats/key-parts.ts';
 import { LEVELS } from '../judge/judgement.ts';
-import { type Machine, requestHistory } from '../machines/request.ts';
+import { type RequestModel, requestHistory } from '../machines/request.ts';
 import { foreignOperation } from './foreign-operation.ts';
 import { judgeBySearch } from './judge-by-search.ts';
-import type { HistoryModel } from './subject.ts';
+import type { HistoryModel } from './judged-history.ts';
 import { type Judged, okVerdict } from './verdict.ts';
 
 /**
@@ -16,7 +16,7 @@ import { type Judged, okVerdict } from './verdict.ts';
  * `mistakeIn` returns what is wrong with a request or its result, or null.
  */
 export function searchedModel<State>(
-  machine: Machine<State>,
+  machine: RequestModel<State>,
   operations: readonly string[] | null,
   mistakeIn: (value: unknown, output: unknown) => string | null = () => null,
 ): HistoryModel {

@@ -11,7 +11,7 @@ import {
 } from '../transactions/transaction-judge.ts';
 import { TRANSACTION_LEVELS, type TransactionLevel } from '../transactions/transaction-levels.ts';
 import { describeAccesses, searchOrder } from '../transactions/transaction-search.ts';
-import type { HistoryModel, Initial } from './subject.ts';
+import type { HistoryModel, Initial } from './judged-history.ts';
 import {
   type Judged,
   NOT_EMPTY,

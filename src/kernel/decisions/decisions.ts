@@ -75,7 +75,7 @@ export function exampleNames(messages: readonly string[], timers: readonly strin
 }
 
 /** Half a sentence, such as `the 3rd appendEntries from node 1 to node 2 is lost`. */
-export function tellDecision(name: string, value: Json): string {
+export function describeDecision(name: string, value: Json): string {
   const read = readName(name);
   return read?.named.describe?.(value, read.parts) ?? `${name} is ${JSON.stringify(value)}`;
 }

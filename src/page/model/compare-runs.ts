@@ -7,9 +7,9 @@ import type { RunView } from '../../report/recording/run-view.ts';
 
 /** Says in a sentence whether and how the run still fails. `event` is the last one that both runs share. */
 export function comparedWith(view: RunView, parent: RunView, event: number): string {
-  const before = harm(parent.violations);
+  const before = severestViolation(parent.violations);
   const after = view.violations.filter((violation) => violation.event > event);
-  const found = harm(after);
+  const found = severestViolation(after);
   const last = `event ${event}`;
   if (before !== null && before.event <= event) {
     const when = before.event === event ? `at ${last}` : `before ${last}`;
@@ -31,6 +31,6 @@ export function comparedWith(view: RunView, parent: RunView, event: number): str
 }
 
 /** Returns the first violation of the class `outcome` or `client`, or else the first of class `rule`. */
-export function harm(violations: readonly Violation[]): Violation | null {
+export function severestViolation(violations: readonly Violation[]): Violation | null {
   return violations.find(({ class: graveness }) => graveness !== 'rule') ?? violations[0] ?? null;
 }

@@ -5,7 +5,7 @@
 import { useMemo, useState } from 'preact/hooks';
 import { at } from '../../base/assert.ts';
 import { type AvailableFault, availableFaults } from '../../report/recording/available-faults.ts';
-import { withFault, withOtherLuck, withoutStop } from '../../report/recording/rerun.ts';
+import { withFault, reseededFrom, withoutStop } from '../../report/recording/rerun.ts';
 import type { Case } from '../../run/cases/case-type.ts';
 import { indexRun } from '../model/run-index.ts';
 import { capitalized, grouped } from './format.ts';
@@ -43,7 +43,7 @@ export function RunOn() {
       <h2>
         Try a change<span class="muted">{busy ? 'running…' : `after event ${grouped(position.event)}`}</span>
       </h2>
-      <OtherLuck start={start} busy={busy} />
+      <OtherDecisions start={start} busy={busy} />
       {!playing && <Faults start={start} busy={busy} />}
       {view.testCase.stopAt !== 'end' && view.violations.length > 0 && (
         <button
@@ -74,7 +74,7 @@ interface Starting {
 /** The maximum length of a seed. It becomes part of the names of random streams, whose length is limited. */
 const LONGEST_SEED = 40;
 
-function OtherLuck({ start, busy }: Starting) {
+function OtherDecisions({ start, busy }: Starting) {
   const {
     state: { position, runs },
     run: { view },
@@ -84,15 +84,15 @@ function OtherLuck({ start, busy }: Starting) {
   const submit = (event: Event): void => {
     event.preventDefault();
     if (seed === '' || busy) return;
-    start(withOtherLuck(view.testCase, position.event, seed), `other random decisions (${seed})`);
+    start(reseededFrom(view.testCase, position.event, seed), `other random decisions (${seed})`);
     setTyped(null);
   };
   return (
     <form onSubmit={submit}>
-      <label for="luck-seed">Other random decisions, with the seed</label>
+      <label for="decisions-seed">Other random decisions, with the seed</label>
       <div class="field">
         <input
-          id="luck-seed"
+          id="decisions-seed"
           name="seed"
           maxLength={LONGEST_SEED}
           value={seed}

@@ -1,7 +1,7 @@
 /** Finds the next event to stop at: the next visible event, or the next landmark. */
 import { at } from '../../base/assert.ts';
 import type { Violation } from '../../facts/checker.ts';
-import { harm } from '../model/compare-runs.ts';
+import { severestViolation } from '../model/compare-runs.ts';
 import { firstAfter, firstNotBefore } from '../model/span-index.ts';
 import type { Filter, LandmarkGroup, StagedRun } from './page-state.ts';
 import { LANDMARKS } from './page-state.ts';
@@ -23,7 +23,7 @@ export function sliceOf(run: StagedRun): ReadonlySet<number> | null {
 
 /** Returns the violation that the page explains. */
 export function leadingViolation({ view: { violations } }: StagedRun): Violation | null {
-  return harm(violations);
+  return severestViolation(violations);
 }
 
 /** Whether the filter shows this event. */

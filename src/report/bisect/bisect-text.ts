@@ -136,7 +136,7 @@ function pointTable({ points, jump, violation }: BisectResult, width: number, pa
   const room = Math.max(20, width - FIGURES_WIDTH);
   const rows = points.map(({ event, virtualMs, probability, low, high, text }) => {
     const words = printable(event === violation?.event ? `✗ ${text}` : text);
-    const told = words.length > room ? `${words.slice(0, room - 1).trimEnd()}…` : words;
+    const shown = words.length > room ? `${words.slice(0, room - 1).trimEnd()}…` : words;
     const cells = [
       grouped(event),
       virtualMs.toFixed(1),
@@ -144,7 +144,7 @@ function pointTable({ points, jump, violation }: BisectResult, width: number, pa
       percentRange(low, high),
       bar(probability),
     ];
-    return event === jump?.event ? [...cells, told].map(paint.bold) : [...cells, told];
+    return event === jump?.event ? [...cells, shown].map(paint.bold) : [...cells, shown];
   });
   return table(HEAD.map(paint.dim), rows, [0, 1, 2, 3]);
 }

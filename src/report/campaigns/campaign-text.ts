@@ -3,14 +3,14 @@
  * that it reached, and suggested commands.
  */
 import { printable } from '../../base/printable.ts';
-import { type CampaignSummary, type FoundViolation, worthTelling } from '../../campaign/results/summary.ts';
+import { type CampaignSummary, type FoundViolation, noteworthyViolations } from '../../campaign/results/summary.ts';
 import { type Advice, adviceLines } from '../terminal/advice.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { counted, grouped, table } from '../terminal/table.ts';
 import { indented, wrap } from '../terminal/wrap.ts';
 
 /** The number of failing seeds that are described in full. The others are only in the table. */
-const MOST_TOLD = 5;
+const MOST_SHOWN = 5;
 
 /** The number of goals that are listed with their counts. `--json` lists all. */
 const RAREST = 4;
@@ -96,12 +96,12 @@ export function nounOf({ guided }: CampaignSummary): 'run' | 'seed' {
   return guided ? 'run' : 'seed';
 }
 
-export interface Verdict {
+export interface CampaignConclusion {
   readonly word: string;
   readonly tone: 'good' | 'bad' | 'doubtful';
 }
 
-export function campaignVerdict(summary: CampaignSummary): Verdict {
+export function campaignVerdict(summary: CampaignSummary): CampaignConclusion {
   if (summary.failed > summary.knownFailures) return { word: 'VIOLATED', tone: 'bad' };
   if (summary.unknown > 0) return { word: 'UNKNOWN', tone: 'doubtful' };
   if (summary.seeds === 0) return { word: 'NOTHING RUN', tone: 'doubtful' };
@@ -121,14 +121,14 @@ function violationLines(summary: CampaignSummary, width: number, paint: Paint): 
       String(firstSeed),
     ]);
   const more = signatures.length - rows.length;
-  const told = worthTelling(summary.violations).slice(0, MOST_TOLD);
+  const shown = noteworthyViolations(summary.violations).slice(0, MOST_SHOWN);
   return [
     '',
     paint.bold('Violations by signature'),
     table([`${noun}s`, 'class', 'signature', `first ${noun}`], rows, [0, 3]),
     ...(more > 0 ? [`... and ${grouped(more)} more ${more === 1 ? 'signature' : 'signatures'}`] : []),
-    ...told.flatMap((violation) => violationText(violation, summary, width, paint)),
-    ...shrinkingLines(summary, new Set(told.map(({ signature }) => signature)), paint),
+    ...shown.flatMap((violation) => violationText(violation, summary, width, paint)),
+    ...shrinkingLines(summary, new Set(shown.map(({ signature }) => signature)), paint),
   ];
 }
 
@@ -170,9 +170,9 @@ function shrunkLines(summary: CampaignSummary, signature: string): readonly stri
 }
 
 /** Describes the shrunk cases of signatures whose violations are not described in full. */
-function shrinkingLines(summary: CampaignSummary, told: ReadonlySet<string>, paint: Paint): readonly string[] {
+function shrinkingLines(summary: CampaignSummary, shown: ReadonlySet<string>, paint: Paint): readonly string[] {
   const { signatures, shrinkAttempts, wallSecondsShrinking } = summary;
-  const others = signatures.filter(({ signature, known }) => known === null && !told.has(signature));
+  const others = signatures.filter(({ signature, known }) => known === null && !shown.has(signature));
   const also = others.flatMap(({ signature, shrunk }) =>
     shrunk === null ? [] : [printable(signature), ...shrunkLines(summary, signature)],
   );
@@ -208,12 +208,12 @@ function seenLines({ seenByClients }: FoundViolation, width: number): readonly s
 
 function undecidedLines(summary: CampaignSummary, width: number, paint: Paint): readonly string[] {
   if (summary.unknown === 0) return [];
-  const told = summary.undecided.slice(0, MOST_TOLD);
-  const more = summary.unknown - told.length;
+  const shown = summary.undecided.slice(0, MOST_SHOWN);
+  const more = summary.unknown - shown.length;
   return [
     '',
     paint.bold('Without a verdict'),
-    ...told.flatMap(({ seed, reason }) =>
+    ...shown.flatMap(({ seed, reason }) =>
       indented(`${nounOf(summary)} ${seed}: ${printable(reason)}`, width).map((line) => paint.doubtful(line)),
     ),
     ...(more > 0 ? [`  ... and ${grouped(more)} more`] : []),

@@ -124,13 +124,13 @@ export interface NamedCampaign {
 }
 
 /** A comparison, with the settings in which the two campaigns differ. */
-export interface ToldComparison extends CampaignComparison {
+export interface NamedComparison extends CampaignComparison {
   /** Each as in `profile: default, crashes`. */
   readonly differentSettings: readonly string[];
 }
 
 export function comparisonText(
-  comparison: ToldComparison,
+  comparison: NamedComparison,
   before: NamedCampaign,
   after: NamedCampaign,
   width: number,
@@ -138,15 +138,15 @@ export function comparisonText(
 ): string {
   const { differentSettings, new: fresh, gone, rarer, moreFrequent, same, goalsLost, goalsGained } = comparison;
   const verdict = fresh.length > 0 ? paint.bad(`${fresh.length} NEW`) : paint.good('NOTHING NEW');
-  const tell = ({ name, campaign }: NamedCampaign): string =>
+  const describe = ({ name, campaign }: NamedCampaign): string =>
     `${name}: ${counted(campaign.seeds, campaign.guided ? 'run' : 'seed')} of ${subjectText(campaign)}, ` +
     `version ${campaign.programVersion}`;
   const list = (title: string, signatures: readonly ComparedSignature[], isDoubtful: boolean): readonly string[] =>
     signatures.length === 0 ? [] : ['', paint.bold(title), ...signatureTable(signatures, isDoubtful)];
   return [
     paint.bold(verdict),
-    `before  ${tell(before)}`,
-    `after   ${tell(after)}`,
+    `before  ${describe(before)}`,
+    `after   ${describe(after)}`,
     ...(differentSettings.length === 0
       ? []
       : wrap(`The settings differ: ${differentSettings.map(printable).join('; ')}`, width)

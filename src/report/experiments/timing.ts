@@ -5,7 +5,7 @@ import {
   neighboursOf,
   type TimingResult,
   type TimingRow,
-  type Verdict,
+  type TimingAssessment,
   verdictOn,
 } from '../../experiments/timing.ts';
 import type { Tone } from '../html/parts.ts';
@@ -43,7 +43,7 @@ function settingText({ electionMinMs, electionMaxMs }: Pick<TimingRow, 'election
   return `${plainMs(electionMinMs)} to ${plainMs(electionMaxMs)} ms`;
 }
 
-const WORDS: { readonly [sense in Verdict['sense']]: { readonly word: string; readonly tone: Tone } } = {
+const WORDS: { readonly [sense in TimingAssessment['sense']]: { readonly word: string; readonly tone: Tone } } = {
   sensible: { word: 'SENSIBLE', tone: 'good' },
   slow: { word: 'SLOWER THAN NECESSARY', tone: 'doubtful' },
   tight: { word: 'LITTLE MARGIN', tone: 'doubtful' },
@@ -51,7 +51,7 @@ const WORDS: { readonly [sense in Verdict['sense']]: { readonly word: string; re
 };
 
 /** Returns a single verdict if it is the same for all round-trip times. */
-function overall(verdicts: readonly Verdict[]): { readonly word: string; readonly tone: Tone } {
+function overall(verdicts: readonly TimingAssessment[]): { readonly word: string; readonly tone: Tone } {
   const senses = [...new Set(verdicts.map(({ sense }) => sense))];
   const [only] = senses;
   return senses.length === 1 && only !== undefined ? WORDS[only] : { word: 'DEPENDS ON THE NETWORK', tone: 'doubtful' };
@@ -141,14 +141,14 @@ function shareText(share: number): string {
   return secondsPerMonth >= 100 ? `${grouped(secondsPerMonth)} s/month` : `${secondsPerMonth.toFixed(2)} s/month`;
 }
 
-const OPENING: { readonly [sense in Verdict['sense']]: string } = {
+const OPENING: { readonly [sense in TimingAssessment['sense']]: string } = {
   sensible: 'the setting is sensible',
   slow: 'the setting works, but a new leader takes longer than necessary',
   tight: 'the setting works, but with little margin',
   unworkable: 'the setting does not work',
 };
 
-function paragraphs(result: TimingResult, asked: TimingRow, verdict: Verdict): readonly string[] {
+function paragraphs(result: TimingResult, asked: TimingRow, verdict: TimingAssessment): readonly string[] {
   const { mtbfSeconds } = result.request;
   const { timeoutInBroadcasts, mtbfInTimeouts, spareHeartbeats } = verdict;
   const rule = `The rule is broadcast time ≪ election timeout ≪ time between failures (Raft §5.6). Here a request to all nodes took ${usText(
@@ -187,7 +187,7 @@ function needlessWords({ needless, hours, needlessPerHourMost }: TimingRow): str
 
 function betterWords(
   asked: TimingRow,
-  { better, sense, timeoutInBroadcasts, spareHeartbeats }: Verdict,
+  { better, sense, timeoutInBroadcasts, spareHeartbeats }: TimingAssessment,
   neighbours: readonly TimingRow[],
 ): string {
   if (better !== null) {

@@ -7,7 +7,7 @@ import {
   type FoundViolation,
   type ShrunkCase,
   type SignatureSummary,
-  worthTelling,
+  noteworthyViolations,
 } from '../../campaign/results/summary.ts';
 import { nounOf } from '../campaigns/campaign-text.ts';
 import { SEVERITIES } from '../terminal/severities.ts';
@@ -27,12 +27,12 @@ import {
 export function newViolations(summary: CampaignSummary, pages: CasePages): Markup | null {
   const signatures = summary.signatures.filter(({ known }) => known === null);
   if (signatures.length === 0) return null;
-  const told = new Map(worthTelling(summary.violations).map((violation) => [violation.signature, violation]));
+  const shown = new Map(noteworthyViolations(summary.violations).map((violation) => [violation.signature, violation]));
   return html`<section>
     <h2>
       ${signatures.length === 1 ? 'What went wrong' : `What went wrong: ${signatures.length} different violations`}
     </h2>
-    ${signatures.map((group, i) => violationCard(group, i + 1, told.get(group.signature), summary, pages))}
+    ${signatures.map((group, i) => violationCard(group, i + 1, shown.get(group.signature), summary, pages))}
     ${signatures.length === 1 ? null : signatureTable(signatures, summary)}
   </section>`;
 }
@@ -40,28 +40,28 @@ export function newViolations(summary: CampaignSummary, pages: CasePages): Marku
 function violationCard(
   group: SignatureSummary,
   number: number,
-  told: FoundViolation | undefined,
+  shown: FoundViolation | undefined,
   summary: CampaignSummary,
   pages: CasePages,
 ): Markup {
   const noun = nounOf(summary);
   const others = summary.violations.filter(
-    ({ signature, seed }) => signature === group.signature && seed !== told?.seed,
+    ({ signature, seed }) => signature === group.signature && seed !== shown?.seed,
   );
   const share = `${grouped(group.count)} of ${counted(summary.seeds, noun)}`;
   return html`<article class="card" id="signature-${number}">
-    <h3>${told?.message ?? group.signature}</h3>
+    <h3>${shown?.message ?? group.signature}</h3>
     <p class="soft">
-      ${severityBadge(group.class)} ${SEVERITIES[group.class]}${told === undefined ? '' : ` (${told.source})`}. Found in
-      ${share}.
+      ${severityBadge(group.class)} ${SEVERITIES[group.class]}${shown === undefined ? '' : ` (${shown.source})`}. Found
+      in ${share}.
     </p>
     ${
-      told === undefined
+      shown === undefined
         ? null
-        : html`${evidenceBlock(told.evidence)} ${seenBlock(told)}
+        : html`${evidenceBlock(shown.evidence)} ${seenBlock(shown)}
             <ul class="links">
               ${caseLinks(group.shrunk?.file ?? null, 'See the smallest failing run', pages)}
-              ${caseLinks(told.case, `See the run of ${noun} ${told.seed}`, pages)}
+              ${caseLinks(shown.case, `See the run of ${noun} ${shown.seed}`, pages)}
               ${others.map((other) => caseLinks(other.case, `${noun} ${other.seed}`, pages))}
             </ul>
             ${
@@ -75,8 +75,8 @@ function violationCard(
                     )}.${group.shrunk.complete ? '' : ' Further shrinking may make it smaller.'}
                   </p>`
             }
-            <p>To replay ${noun} ${told.seed}, which fails at event ${grouped(told.event)}:</p>
-            ${commandBlock(told.replay)}`
+            <p>To replay ${noun} ${shown.seed}, which fails at event ${grouped(shown.event)}:</p>
+            ${commandBlock(shown.replay)}`
     }
     <p class="soft">Signature: <code>${group.signature}</code></p>
   </article>`;

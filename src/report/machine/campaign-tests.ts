@@ -2,7 +2,7 @@
  * Reports a campaign as tests: one for each signature, one for the seeds that passed, and one for those
  * without a verdict.
  */
-import { type CampaignSummary, type SignatureSummary, worthTelling } from '../../campaign/results/summary.ts';
+import { type CampaignSummary, type SignatureSummary, noteworthyViolations } from '../../campaign/results/summary.ts';
 import { campaignVerdict, failedWords, nounOf } from '../campaigns/campaign-text.ts';
 import { counted, grouped } from '../terminal/table.ts';
 import type { TestReport, TestResult } from './test-report.ts';
@@ -30,10 +30,10 @@ export function campaignTests(summary: CampaignSummary): TestReport {
 }
 
 function signatureTests(summary: CampaignSummary): readonly TestResult[] {
-  const told = new Map(worthTelling(summary.violations).map((violation) => [violation.signature, violation]));
+  const shown = new Map(noteworthyViolations(summary.violations).map((violation) => [violation.signature, violation]));
   return summary.signatures.map((group): TestResult => {
     const { signature, checker, known } = group;
-    const violation = told.get(signature);
+    const violation = shown.get(signature);
     if (known !== null) {
       return {
         group: checker,

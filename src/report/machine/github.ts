@@ -38,10 +38,10 @@ function workflowCommand(
   properties: { readonly [name: string]: string },
   message: string,
 ): string {
-  const told = Object.entries(properties)
+  const listed = Object.entries(properties)
     .map(([key, value]) => `${key}=${escapedProperty(value)}`)
     .join(',');
-  return `::${command} ${told}::${escapedData(message)}`;
+  return `::${command} ${listed}::${escapedData(message)}`;
 }
 
 function escapedData(text: string): string {

@@ -6,7 +6,7 @@
 import type { FaultAction } from '../../kernel/plan.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import type { System } from '../../system-interface/system.ts';
-import { tellFault } from '../runs/fault-words.ts';
+import { describeFault } from '../runs/fault-words.ts';
 import type { LinkSpan, RunView } from './run-view.ts';
 
 export interface AvailableFault {
@@ -42,7 +42,7 @@ export function availableFaults(
   ].map(({ action, nodes }) => ({
     action,
     nodes,
-    text: tellFault(action, { subject: null, nodes: view.nodes, command: String }),
+    text: describeFault(action, { subject: null, nodes: view.nodes, command: String }),
   }));
 }
 

@@ -6,7 +6,7 @@ import { typeOf } from '../../kernel/faults/fault-types.ts';
 import type { Target } from '../../kernel/plan.ts';
 import type { TracedEvent } from '../../kernel/trace.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
-import { tellFault } from '../runs/fault-words.ts';
+import { describeFault } from '../runs/fault-words.ts';
 import type { CutSpan } from './run-view.ts';
 
 /** Returns the spans of a run that ended at `endUs`, sorted by their start. `all` are the nodes of its plan. */
@@ -25,7 +25,12 @@ export function cutSpans(events: readonly TracedEvent[], all: readonly NodeId[],
       const nodes = typeOf(action).separates?.(action, nodeOf, all) ?? [];
       if (nodes.length === 0) continue;
       const toUs = timeUs + ('forUs' in action ? action.forUs : Infinity);
-      spans.push({ fromUs: timeUs, toUs, nodes, text: tellFault(action, { subject, nodes: all, command: String }) });
+      spans.push({
+        fromUs: timeUs,
+        toUs,
+        nodes,
+        text: describeFault(action, { subject, nodes: all, command: String }),
+      });
     }
   }
   heal(endUs);

@@ -7,7 +7,7 @@ import type { Moment, Observer } from '../../kernel/observer.ts';
 import type { FaultAction, Json, Target } from '../../kernel/plan.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import type { NodePicture } from '../../system-interface/picture.ts';
-import { tellCrash, tellFault } from '../runs/fault-words.ts';
+import { describeCrash, describeFault } from '../runs/fault-words.ts';
 import type { Landmark } from './run-view.ts';
 
 /**
@@ -17,14 +17,14 @@ import type { Landmark } from './run-view.ts';
 const TOLD_ELSEWHERE: readonly FaultAction['type'][] = ['crash', 'retire', 'restart', 'request', 'deliver'];
 
 export class LandmarkRecorder {
-  private readonly tellCommand: (command: Json) => string;
+  private readonly describeCommand: (command: Json) => string;
   private readonly landmarks: Landmark[] = [];
   private readonly booted = new Set<NodeId>();
   private readonly ledTerms = new Map<NodeId, number | null>();
   private commitIndex = 0;
 
-  constructor(tellCommand: (command: Json) => string) {
-    this.tellCommand = tellCommand;
+  constructor(describeCommand: (command: Json) => string) {
+    this.describeCommand = describeCommand;
   }
 
   /** The `Watcher` for the run. */
@@ -36,13 +36,13 @@ export class LandmarkRecorder {
       fault: (action, subject, nodes = []) => {
         if (TOLD_ELSEWHERE.includes(action.type) || isOfNoLink(action, subject)) return;
         const node = !('node' in action) ? null : action.node === 'subject' ? subject : action.node;
-        add('fault', node, tellFault(action, { subject, nodes, command: this.tellCommand }));
+        add('fault', node, describeFault(action, { subject, nodes, command: this.describeCommand }));
       },
       phase: (name) => {
         if (name === 'heal') add('fault', null, 'network heals, all faults end and crashed nodes restart');
       },
       crashed: (node, damage) => {
-        add('crash', node, `node ${node} ${tellCrash(damage)}`);
+        add('crash', node, `node ${node} ${describeCrash(damage)}`);
       },
       booted: (node) => {
         if (this.booted.has(node)) add('restart', node, `node ${node} restarts`);

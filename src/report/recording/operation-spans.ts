@@ -33,7 +33,7 @@ export function operationSpans(
       } else if (happening.type === 'returned') {
         const name = `${happening.client}/${happening.operation}`;
         const span = spans.get(name);
-        const end = { returnedAt: event, toUs: timeUs, ...told(happening.answer, narrator) };
+        const end = { returnedAt: event, toUs: timeUs, ...described(happening.answer, narrator) };
         if (span !== undefined) spans.set(name, { ...span, ...end });
       }
     }
@@ -41,7 +41,7 @@ export function operationSpans(
   return [...spans.values()];
 }
 
-function told(answer: Answer, narrator: Narrator): Pick<OperationSpan, 'answer' | 'outcome'> {
+function described(answer: Answer, narrator: Narrator): Pick<OperationSpan, 'answer' | 'outcome'> {
   switch (answer.type) {
     case 'ok':
       return { answer: narrator.result?.(answer.result) ?? JSON.stringify(answer.result), outcome: 'ok' };

@@ -20,8 +20,8 @@ export function recordedSlices(
   return (violation) =>
     getOrAdd(known, violation, () => {
       const upTo = events.filter(({ event }) => event <= violation.event);
-      const isTold = hasNews(narrator)(upTo);
-      const { steps } = sliceIn(upTo, cuts, violation, narrator, { limit: undefined, isTold });
+      const isShown = hasNews(narrator)(upTo);
+      const { steps } = sliceIn(upTo, cuts, violation, narrator, { limit: undefined, isShown });
       return new Set([...steps.map(({ traced }) => traced.event), violation.event]);
     });
 }

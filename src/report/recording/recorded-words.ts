@@ -5,7 +5,7 @@
 import { addTo } from '../../base/maps.ts';
 import type { TracedEvent } from '../../kernel/trace.ts';
 import type { Narrator } from '../../system-interface/system.ts';
-import { Causes, tellEvent } from '../runs/timeline-lines.ts';
+import { Causes, describeEvent } from '../runs/timeline-lines.ts';
 import type { Thrown } from './thrown.ts';
 
 /**
@@ -23,7 +23,7 @@ export function recordedWords(
   const byEvent = new Map<number, TracedEvent[]>();
   for (const traced of events) addTo(byEvent, traced.event, traced);
   return (event) => {
-    const lines = (byEvent.get(event) ?? []).flatMap((traced) => tellEvent(traced, causes, narrator, operator));
+    const lines = (byEvent.get(event) ?? []).flatMap((traced) => describeEvent(traced, causes, narrator, operator));
     const sentences = lines.flatMap((line) => line.sentences);
     return event === thrown?.event
       ? [...sentences, `node ${thrown.node} throws an error, which ends the run`]

@@ -7,7 +7,7 @@ import type { FaultAction } from '../../kernel/plan.ts';
 import type { Micros } from '../../protocol.ts';
 import type { Case } from '../../run/cases/case-type.ts';
 
-export { withOtherLuck } from '../../run/reseed.ts';
+export { reseededFrom } from '../../run/reseed.ts';
 
 /**
  * Adds a fault at `atUs`. Everything up to and including this microsecond stays the same, and then the fault

@@ -4,7 +4,7 @@
  */
 import type { LossReason, Moment, Observer } from '../../kernel/observer.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
-import { tellLoss } from '../runs/fault-words.ts';
+import { describeLoss } from '../runs/fault-words.ts';
 import type { Travel } from './run-view.ts';
 import type { Thrown } from './thrown.ts';
 
@@ -92,7 +92,7 @@ export class TravelRecorder {
     const travel = this.find(sentAt, to, message);
     if (travel === undefined) return;
     travel.endUs = nowUs;
-    travel.lost = tellLoss(reason);
+    travel.lost = describeLoss(reason);
   }
 
   /**

@@ -3,10 +3,10 @@ import type { Trace } from '../../kernel/trace.ts';
 import type { Micros } from '../../protocol.ts';
 import type { Narrator } from '../../system-interface/system.ts';
 import { grouped } from '../terminal/table.ts';
-import { Causes, type Line, tellEvent } from './timeline-lines.ts';
+import { Causes, type Line, describeEvent } from './timeline-lines.ts';
 
 /** If there are more events than this, only their number is given. */
-const MOST_TOLD = 4;
+const MOST_SHOWN = 4;
 
 export class EventWords {
   private readonly trace: Trace;
@@ -39,14 +39,14 @@ export class EventWords {
   between(after: number, until: number): string {
     if (until === after + 1) return this.at(until);
     const news = this.linesOf(after + 1, until).filter(({ weight }) => weight === 'news');
-    if (news.length > MOST_TOLD) return `${grouped(news.length)} events`;
+    if (news.length > MOST_SHOWN) return `${grouped(news.length)} events`;
     return sentence(news) ?? 'only routine events';
   }
 
   private linesOf(from: number, to: number): readonly Line[] {
     return this.trace.events
       .filter(({ event }) => event >= from && event <= to)
-      .flatMap((traced) => tellEvent(traced, this.causes, this.narrator, this.operator));
+      .flatMap((traced) => describeEvent(traced, this.causes, this.narrator, this.operator));
   }
 }
 

@@ -44,13 +44,14 @@ export function explainText(
   const isAwaited = violation.awaitedSince !== undefined;
   const gap = omitted === 0 ? [] : [paint.dim(gapOf(omitted, isAwaited, summary !== undefined))];
   const [first, ...rest] = steps;
-  const told = (part: readonly StoryStep[]): readonly string[] => part.flatMap((step) => stepLines(step, width, paint));
+  const shown = (part: readonly StoryStep[]): readonly string[] =>
+    part.flatMap((step) => stepLines(step, width, paint));
   return [
     ...wrap(headOf(violation, steps.length, events, subject), width),
     '',
     // The oldest causes are omitted. For a liveness violation, the events between the start and the end of
     // the wait are omitted.
-    ...(isAwaited && first !== undefined ? [...told([first]), ...gap, ...told(rest)] : [...gap, ...told(steps)]),
+    ...(isAwaited && first !== undefined ? [...shown([first]), ...gap, ...shown(rest)] : [...gap, ...shown(steps)]),
     '',
     ...violationLines(violation, width, paint),
     ...states.flatMap((state) => stateLines(state, width, paint)),
@@ -92,12 +93,12 @@ function stepLines(
 }
 
 function stateLines({ node, lines }: NodeStateText, width: number, paint: Paint): readonly string[] {
-  const told = lines.slice(0, MOST_STATE_LINES);
-  const more = lines.length - told.length;
+  const shown = lines.slice(0, MOST_STATE_LINES);
+  const more = lines.length - shown.length;
   return [
     '',
     paint.bold(`State of node ${node} at that time`),
-    ...told.flatMap((line) => indented(line, width)),
+    ...shown.flatMap((line) => indented(line, width)),
     ...(more === 0 ? [] : [paint.dim(`  … and ${counted(more, 'more line')}`)]),
   ];
 }

@@ -13,7 +13,7 @@ export type FaultContext = Omit<FaultWords, 'node'>;
 /**
  * Returns a phrase such as "cut the link from node 1 to node 2 for 50 ms" or "network partition: nodes 1, 2 | node 3".
  */
-export function tellFault(fault: FaultAction, context: FaultContext, types?: FaultTypes): string {
+export function describeFault(fault: FaultAction, context: FaultContext, types?: FaultTypes): string {
   return typeOf(fault, types).describe(fault, wordsFor(context));
 }
 
@@ -26,7 +26,7 @@ export function wordsFor(context: FaultContext): FaultWords {
 }
 
 /** Why a disk makes its node crash. */
-export function tellDiskFailure(failure: DiskFailure): string {
+export function describeDiskFailure(failure: DiskFailure): string {
   switch (failure) {
     case 'no-room':
       return 'cannot write because its disk is full';
@@ -38,7 +38,7 @@ export function tellDiskFailure(failure: DiskFailure): string {
 }
 
 /** What a crash did to the disk. */
-export function tellCrash({ unsynced, kept, torn, lied = 0 }: CrashDamage): string {
+export function describeCrash({ unsynced, kept, torn, lied = 0 }: CrashDamage): string {
   if (unsynced === 0) return 'crashes (all its writes were on disk)';
   if (lied > 0) {
     const later = lied === unsynced ? '' : ', and all later records';
@@ -55,7 +55,7 @@ export function tellCrash({ unsynced, kept, torn, lied = 0 }: CrashDamage): stri
 }
 
 /** Why a message did not arrive. */
-export function tellLoss(reason: LossReason): string {
+export function describeLoss(reason: LossReason): string {
   switch (reason) {
     case 'lost':
       return 'the network lost it';

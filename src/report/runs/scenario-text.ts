@@ -5,7 +5,7 @@
 import { printable } from '../../base/printable.ts';
 import type { Overwritten } from '../../debug/scenario/overwritten.ts';
 import type { PlayedCluster, ScenarioResult, StoryLine } from '../../debug/scenario/result.ts';
-import { tellEntry } from '../../consensus/describe/narrate-words.ts';
+import { describeEntry } from '../../consensus/describe/narrate-words.ts';
 import { listOf } from '../../system-interface/words.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { counted } from '../terminal/table.ts';
@@ -68,7 +68,7 @@ function storyLines(line: StoryLine, width: number, paint: Paint): readonly stri
     case 'check': {
       const { passed, description, detail } = line.check;
       const mark = passed ? paint.good('✓') : paint.bad('✗');
-      const shown = passed && !isTelling(detail) ? '' : detail;
+      const shown = passed && !isInformative(detail) ? '' : detail;
       const [first = '', ...rest] = wrap(`${description}${shown === '' ? '' : `: ${shown}`}`, width - 4);
       return [`  ${mark} ${first}`, ...rest.map((more) => `    ${more}`)];
     }
@@ -82,27 +82,27 @@ function storyLines(line: StoryLine, width: number, paint: Paint): readonly stri
 }
 
 /** For a passed check, logs and durations are worth printing; other values only repeat its description. */
-function isTelling(detail: string): boolean {
+function isInformative(detail: string): boolean {
   return / \| |^each |^after /.test(detail);
 }
 
 function overwrittenLines({ name, overwritten }: PlayedCluster, paint: Paint): readonly string[] {
   const head = `${name === '' ? 'A' : `${printable(name)}: a`} committed entry was overwritten`;
-  return overwritten.flatMap((entry) => [paint.bad(head), ...tellOverwritten(entry), '']);
+  return overwritten.flatMap((entry) => [paint.bad(head), ...describeOverwritten(entry), '']);
 }
 
-function tellOverwritten({ index, applied, now }: Overwritten): readonly string[] {
+function describeOverwritten({ index, applied, now }: Overwritten): readonly string[] {
   return [
-    `  entry ${index} was  ${printable(tellEntry(applied))} (committed and applied by node ${applied.by})`,
-    `  entry ${index} is   ${printable(tellEntry(now))} (on ${listOf('node', now.on)})`,
+    `  entry ${index} was  ${printable(describeEntry(applied))} (committed and applied by node ${applied.by})`,
+    `  entry ${index} is   ${printable(describeEntry(now))} (on ${listOf('node', now.on)})`,
   ];
 }
 
 function verdictLine({ passed, checks, violations, digest }: ScenarioResult, paint: Paint): string {
   const failed = checks.filter((check) => !check.passed).length;
   const word = passed ? paint.good('PASSED') : paint.bad('FAILED');
-  const harm = violations.length === 0 ? 'no violation' : counted(violations.length, 'violation');
-  return `${paint.bold(word)}  ${checks.length - failed} of ${checks.length} checks passed, ${harm}, digest ${digest}`;
+  const verdict = violations.length === 0 ? 'no violation' : counted(violations.length, 'violation');
+  return `${paint.bold(word)}  ${checks.length - failed} of ${checks.length} checks passed, ${verdict}, digest ${digest}`;
 }
 
 function adviceLines(result: ScenarioResult, options: ScenarioTextOptions, paint: Paint): readonly string[] {

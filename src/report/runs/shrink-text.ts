@@ -3,13 +3,13 @@
  */
 import { printable } from '../../base/printable.ts';
 import type { RunSize, ShrinkResult } from '../../debug/shrink/shrink-result.ts';
-import { tellDecision } from '../../kernel/decisions/decisions.ts';
+import { describeDecision } from '../../kernel/decisions/decisions.ts';
 import type { When } from '../../kernel/plan.ts';
 import { nth } from '../../kernel/words.ts';
 import type { Case } from '../../run/cases/case-type.ts';
 import type { System } from '../../system-interface/system.ts';
 import { type Advice, adviceLines } from '../terminal/advice.ts';
-import { tellFault } from './fault-words.ts';
+import { describeFault } from './fault-words.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { counted, grouped, table } from '../terminal/table.ts';
 import { indented, wrap } from '../terminal/wrap.ts';
@@ -32,7 +32,7 @@ export interface ShrinkTextOptions {
 }
 
 /** The maximum number of faults and decisions that are listed. */
-const MOST_TOLD = 60;
+const MOST_SHOWN = 60;
 
 export function shrinkText(result: ShrinkResult, options: ShrinkTextOptions, paint: Paint): string {
   const { system, name = system.name, mutant, checker, files, longer, next, verbose, width } = options;
@@ -82,32 +82,32 @@ function sizes(before: RunSize, after: RunSize): string {
 /** Everything in which the case differs from an idle, fault-free run. */
 function contents({ plan, choices }: Case, system: System, width: number, paint: Paint): readonly string[] {
   const faults = plan.faults.map((fault) => {
-    const told = tellFault(fault, {
+    const shown = describeFault(fault, {
       subject: null,
       nodes: plan.nodes,
       command: (command) => system.narrate.command(command),
     });
-    if ('when' in fault) return indented(`${tellWhen(fault.when)}: ${told}`, width);
-    const [first = '', ...more] = wrap(told, width - 16);
+    if ('when' in fault) return indented(`${describeWhen(fault.when)}: ${shown}`, width);
+    const [first = '', ...more] = wrap(shown, width - 16);
     const when = `${(fault.at / 1000).toFixed(1).padStart(10)} ms`;
     return [`${paint.dim(when)}  ${first}`, ...more.map((line) => `${' '.repeat(16)}${line}`)];
   });
-  const decided = Object.entries(choices.overrides).map(([id, value]) => indented(tellDecision(id, value), width));
+  const decided = Object.entries(choices.overrides).map(([id, value]) => indented(describeDecision(id, value), width));
   const all = [...faults, ...decided];
-  const told = all.slice(0, MOST_TOLD).flat();
-  const rest = all.length - MOST_TOLD;
+  const shown = all.slice(0, MOST_SHOWN).flat();
+  const rest = all.length - MOST_SHOWN;
   if (choices.fallback === 'seeded') return ['The random decisions of this case are still drawn from its seed.'];
   if (all.length === 0) return ['The violation needs no fault at all.'];
   const timers = choices.fallback === 'still' ? ' and no election timeouts except these' : '';
   return [
     `The case is fault-free except for the following${timers}:`,
-    ...told,
+    ...shown,
     ...(rest > 0 ? [`  and ${grouped(rest)} more`] : []),
   ];
 }
 
 /** Describes when a triggered fault happens, such as `before the 2nd "append" of node 1`. */
-function tellWhen({ point, node, nth: count, side }: When): string {
+function describeWhen({ point, node, nth: count, side }: When): string {
   const where = side === 'durable' ? 'when the data is on disk after' : side;
   return `${where} the ${nth(count)} "${point}"${node === undefined ? '' : ` of node ${node}`}`;
 }

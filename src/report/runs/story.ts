@@ -8,7 +8,7 @@ import type { StoryStep } from '../../debug/explain/explain-result.ts';
 import type { SliceStep } from '../../debug/explain/slice.ts';
 import type { TracedEvent } from '../../kernel/trace.ts';
 import type { Narrator } from '../../system-interface/system.ts';
-import { Causes, type Line, tellEvent } from './timeline-lines.ts';
+import { Causes, type Line, describeEvent } from './timeline-lines.ts';
 
 /**
  * Returns a predicate that decides whether the timeline has something important to say about an event. Disk
@@ -21,7 +21,7 @@ export function hasNews(narrator: Narrator): (events: readonly TracedEvent[]) =>
       const [first] = traced.happenings;
       if (first?.type === 'durable') return false;
       if (first?.type === 'stepped' && first.event.type === 'resumed' && first.changes.length === 0) return false;
-      return tellEvent(traced, causes, narrator).some(({ weight }) => weight === 'news');
+      return describeEvent(traced, causes, narrator).some(({ weight }) => weight === 'news');
     };
   };
 }
@@ -48,7 +48,7 @@ export function written(
   for (const step of slice) {
     const { traced: each, because } = step;
     const reasons = [...new Set(because.flatMap((position) => at(numbers, position)))].sort((a, b) => a - b);
-    const [line] = tellEvent(each, causes, narrator, operator);
+    const [line] = describeEvent(each, causes, narrator, operator);
     if (line === undefined || line.text === '') {
       numbers.push(reasons);
       continue;

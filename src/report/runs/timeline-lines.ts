@@ -9,7 +9,7 @@ import type { Happening, TracedEvent } from '../../kernel/trace.ts';
 import type { Micros, NodeEvent } from '../../protocol.ts';
 import type { Narrator } from '../../system-interface/system.ts';
 import { enumerated, listOf } from '../../system-interface/words.ts';
-import { tellCrash, tellDiskFailure, tellFault, tellLoss } from './fault-words.ts';
+import { describeCrash, describeDiskFailure, describeFault, describeLoss } from './fault-words.ts';
 
 export interface Line {
   readonly timeUs: Micros;
@@ -60,34 +60,39 @@ export class Causes {
 type Of<T extends Happening['type']> = Happening & { readonly type: T };
 
 /** `operator` is the client number of the operator. */
-export function tellEvent(traced: TracedEvent, causes: Causes, narrator: Narrator, operator?: number): readonly Line[] {
+export function describeEvent(
+  traced: TracedEvent,
+  causes: Causes,
+  narrator: Narrator,
+  operator?: number,
+): readonly Line[] {
   const nameOf = (client: number): string =>
     client === PROBE ? 'probe' : client === operator ? 'operator' : `client ${client}`;
   const sentence = new Sentence();
   const losses: Line[] = [];
-  const happenings: Told[] = [];
+  const happenings: ShownHappening[] = [];
   for (const happening of traced.happenings) {
     if (happening.type === 'undelivered') losses.push(lossLine(traced, happening, narrator));
     else if (happening.type !== 'fault' || !speaksForItself(happening, traced, causes)) happenings.push(happening);
   }
   for (let i = 0; i < happenings.length; i++) {
     const happening = at(happenings, i);
-    if (happening.type === 'sent') i = tellSent(sentence, happening, happenings, i, narrator);
-    else if (happening.type === 'did') i = tellDone(sentence, happening, happenings, i, narrator);
-    else tell(sentence, happening, traced, narrator, nameOf);
+    if (happening.type === 'sent') i = describeSent(sentence, happening, happenings, i, narrator);
+    else if (happening.type === 'did') i = describeDone(sentence, happening, happenings, i, narrator);
+    else describeHappening(sentence, happening, traced, narrator, nameOf);
   }
   const { subject, text, sentences, clauses } = sentence;
   if (subject === null) return losses;
   const { timeUs, event } = traced;
   const weight = !sentence.isQuiet ? 'news' : isWorkOfDisk(traced) ? 'nothing' : 'folded';
-  const cause = tellCause(traced, causes, nameOf);
+  const cause = describeCause(traced, causes, nameOf);
   return [{ timeUs, event, subject, text, sentences, clauses, cause, weight }, ...losses];
 }
 
 /** Returns the name of a client for the timeline. */
 type NameOf = (client: number) => string;
 
-type Told = Exclude<Happening, Of<'undelivered'>>;
+type ShownHappening = Exclude<Happening, Of<'undelivered'>>;
 
 /** Every write ends with such events: the sync is complete, and its node learns of it. */
 function isWorkOfDisk({ happenings: [first] }: TracedEvent): boolean {
@@ -155,15 +160,15 @@ class Sentence {
 
 /** The subject of `network partition: ...` is the network. Other faults follow after `fault:`. */
 function addFault(sentence: Sentence, { action, subject, nodes = [] }: Of<'fault'>, narrator: Narrator): void {
-  const text = tellFault(action, { subject, nodes, command: (command) => narrator.command(command) });
+  const text = describeFault(action, { subject, nodes, command: (command) => narrator.command(command) });
   const [first = '', ...rest] = text.split(' ');
   if (first === 'network') sentence.add(first, rest.join(' '));
   else sentence.add('fault:', text);
 }
 
-function tell(
+function describeHappening(
   sentence: Sentence,
-  happening: Exclude<Told, Of<'sent' | 'did'>>,
+  happening: Exclude<ShownHappening, Of<'sent' | 'did'>>,
   traced: TracedEvent,
   narrator: Narrator,
   nameOf: NameOf,
@@ -183,10 +188,10 @@ function tell(
       sentence.add(`node ${happening.node}`, `refuses to run (${happening.reason})`);
       break;
     case 'crashed':
-      sentence.add(`node ${happening.node}`, tellCrash(happening.damage));
+      sentence.add(`node ${happening.node}`, describeCrash(happening.damage));
       break;
     case 'diskFailed':
-      sentence.add(`node ${happening.node}`, tellDiskFailure(happening.failure));
+      sentence.add(`node ${happening.node}`, describeDiskFailure(happening.failure));
       break;
     case 'paused':
       sentence.add(`node ${happening.node}`, 'pauses');
@@ -213,7 +218,7 @@ function tell(
       );
       break;
     case 'attempted':
-      sentence.add(nameOf(happening.client), tellAttempt(happening, traced));
+      sentence.add(nameOf(happening.client), describeAttempt(happening, traced));
       break;
     case 'returned':
       sentence.add(nameOf(happening.client), `finishes operation ${happening.operation} (${happening.answer.type})`);
@@ -247,10 +252,10 @@ function isNewsInItself(event: NodeEvent, node: number, narrator: Narrator): boo
  * Describes equal messages to several nodes in one clause. Returns the position of the last happening that this
  * clause covers.
  */
-function tellSent(
+function describeSent(
   sentence: Sentence,
   first: Of<'sent'>,
-  happenings: readonly Told[],
+  happenings: readonly ShownHappening[],
   from: number,
   narrator: Narrator,
 ): number {
@@ -279,14 +284,14 @@ function tellSent(
  * Describes consecutive applied commands in one clause. Returns the position of the last happening that this
  * clause covers.
  */
-function tellDone(
+function describeDone(
   sentence: Sentence,
   first: Of<'did'>,
-  happenings: readonly Told[],
+  happenings: readonly ShownHappening[],
   from: number,
   narrator: Narrator,
 ): number {
-  const told = narrator.effect(first.effect);
+  const described = narrator.effect(first.effect);
   let last = from;
   let lastIndex = 0;
   for (let i = from; i < happenings.length; i++) {
@@ -297,13 +302,13 @@ function tellDone(
   }
   if (first.effect.type === 'apply' && last > from) {
     sentence.add(`node ${first.node}`, `applies entries ${first.effect.index} to ${lastIndex}`);
-  } else if (told !== null) {
-    sentence.add(`node ${first.node}`, told);
+  } else if (described !== null) {
+    sentence.add(`node ${first.node}`, described);
   }
   return last;
 }
 
-function tellAttempt({ client, operation, request, node }: Of<'attempted'>, { happenings }: TracedEvent): string {
+function describeAttempt({ client, operation, request, node }: Of<'attempted'>, { happenings }: TracedEvent): string {
   const isFirst = happenings.some(
     (other) => other.type === 'invoked' && other.client === client && other.operation === operation,
   );
@@ -319,7 +324,9 @@ function lossLine(
 ): Line {
   const isWorthIt = narrator.effect({ type: 'send', to: node, message }) !== null;
   const subject = `node ${node}`;
-  const text = printable(`does not receive ${narrator.message(message)} from node ${from} because ${tellLoss(reason)}`);
+  const text = printable(
+    `does not receive ${narrator.message(message)} from node ${from} because ${describeLoss(reason)}`,
+  );
   return {
     timeUs,
     event: reason === 'lost' || reason === 'dropped' ? event : null,
@@ -332,11 +339,11 @@ function lossLine(
   };
 }
 
-function tellCause({ cause, happenings }: TracedEvent, causes: Causes, nameOf: NameOf): string | null {
+function describeCause({ cause, happenings }: TracedEvent, causes: Causes, nameOf: NameOf): string | null {
   const [first] = happenings;
   if (cause === 0 || first === undefined) return null;
   const { type } = first;
-  if (type === 'stepped') return tellStepCause(first.event, cause, causes, nameOf);
+  if (type === 'stepped') return describeStepCause(first.event, cause, causes, nameOf);
   if (type === 'durable' || type === 'diskFailed') return `written at #${causes.behind(cause)}`;
   if (type === 'booted' || type === 'refused') {
     return causes.happenings(cause).some(({ type: before }) => before === 'crashed')
@@ -347,7 +354,7 @@ function tellCause({ cause, happenings }: TracedEvent, causes: Causes, nameOf: N
   return type === 'attempted' || type === 'returned' ? `answered at #${cause}` : null;
 }
 
-function tellStepCause(event: NodeEvent, cause: number, causes: Causes, nameOf: NameOf): string | null {
+function describeStepCause(event: NodeEvent, cause: number, causes: Causes, nameOf: NameOf): string | null {
   const origin = causes.happenings(cause);
   switch (event.type) {
     case 'message':

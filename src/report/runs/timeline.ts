@@ -8,7 +8,7 @@ import type { Violation } from '../../facts/checker.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { Micros } from '../../protocol.ts';
 import type { Narrator } from '../../system-interface/system.ts';
-import { Causes, type Line, tellEvent } from './timeline-lines.ts';
+import { Causes, type Line, describeEvent } from './timeline-lines.ts';
 import { wrap } from '../terminal/wrap.ts';
 
 /** Formats a text according to its role. It may add colours, but it must not change the text itself. */
@@ -43,7 +43,7 @@ export function timeline(
   if (trace.forgotten > 0) page.remark(`the first ${trace.forgotten} events are not shown`);
   for (const event of events) {
     while (waiting[0] !== undefined && waiting[0].event < event.event) page.violation(waiting.shift());
-    for (const line of tellEvent(event, causes, narrator, options.operator)) page.line(line);
+    for (const line of describeEvent(event, causes, narrator, options.operator)) page.line(line);
     while (waiting[0]?.event === event.event) page.violation(waiting.shift());
   }
   for (const violation of waiting) page.violation(violation);

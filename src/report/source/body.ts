@@ -9,7 +9,7 @@ import {
   type TriggeredFault,
 } from '../../debug/scenario/cluster-plan.ts';
 import type { Violation } from '../../facts/checker.ts';
-import { tellDecision } from '../../kernel/decisions/decisions.ts';
+import { describeDecision } from '../../kernel/decisions/decisions.ts';
 import type { Kept, TimedFault } from '../../kernel/faults/fault-type.ts';
 import type { Plan } from '../../kernel/plan.ts';
 import { duration, nth } from '../../kernel/words.ts';
@@ -32,7 +32,7 @@ import {
   tame,
 } from './code.ts';
 import { commandCode, type Imports } from './command-code.ts';
-import { type Seen, tellStretches } from './news.ts';
+import { type Seen, describeStretches } from './news.ts';
 
 interface Parts {
   /** Its faults with a fixed time are sorted by time. */
@@ -84,13 +84,13 @@ function optionsCode({ options, imports, system, plan }: Parts): object {
           decisions: Object.fromEntries(
             Object.entries(decisions).map(([id, value]) => [
               id,
-              new Remarked(`${capitalised(tellDecision(id, value))}.`, value),
+              new Remarked(`${capitalised(describeDecision(id, value))}.`, value),
             ]),
           ),
         }),
     ...(triggers === undefined
       ? {}
-      : { triggers: triggers.map((fault) => new Remarked(tellTrigger(fault, plan, system), fault)) }),
+      : { triggers: triggers.map((fault) => new Remarked(describeTrigger(fault, plan, system), fault)) }),
   };
 }
 
@@ -101,7 +101,7 @@ function contentCode(log: LogContent, imports: Imports): readonly unknown[] {
   });
 }
 
-function tellTrigger(fault: TriggeredFault, { nodes }: Plan, system: System): string {
+function describeTrigger(fault: TriggeredFault, { nodes }: Plan, system: System): string {
   const {
     when: { point, node, nth: count, side },
     afterUs = 0,
@@ -142,7 +142,7 @@ function clientsOf({ faults }: Plan): readonly ClientName[] {
 function stepLines(parts: Parts, clients: readonly ClientName[]): readonly string[] {
   const { plan, kept, target, system, broken, imports } = parts;
   const stepUs = plan.network.held ? (parts.options.stepMs ?? DEFAULT_STEP_MS) * 1000 : 0;
-  const told = tellStretches(broken.trace, system, broken.outcome.violations, target);
+  const described = describeStretches(broken.trace, system, broken.outcome.violations, target);
   const timed = plan.faults.filter((fault) => 'at' in fault);
   const style = {
     indent: INDENT,
@@ -154,9 +154,9 @@ function stepLines(parts: Parts, clients: readonly ClientName[]): readonly strin
   const pass = (untilUs: number, stretch: number): void => {
     if (untilUs > nowUs) lines.push(`${INDENT}cluster.run(${inMs(untilUs - nowUs)});`);
     nowUs = Math.max(nowUs, untilUs);
-    for (const sentence of told[stretch] ?? []) lines.push(...comment(sentence, INDENT));
+    for (const sentence of described[stretch] ?? []) lines.push(...comment(sentence, INDENT));
   };
-  const isOpening = openings(timed, told, plan, system);
+  const isOpening = openings(timed, described, plan, system);
   timed.forEach((fault, i) => {
     const { at, ...action } = fault;
     pass(at - stepUs, i);
@@ -166,7 +166,7 @@ function stepLines(parts: Parts, clients: readonly ClientName[]): readonly strin
     nowUs = at;
   });
   const { chaosUs, calmUs } = plan.phases;
-  const rest = told[timed.length] ?? [];
+  const rest = described[timed.length] ?? [];
   if (calmUs === 0) pass(chaosUs, timed.length);
   else lines.push('', ...recoverLines(parts, nowUs), ...rest.flatMap((sentence) => comment(sentence, INDENT)));
   return lines;
@@ -178,7 +178,7 @@ function stepLines(parts: Parts, clients: readonly ClientName[]): readonly strin
  */
 function openings(
   timed: readonly TimedFault[],
-  told: readonly (readonly string[])[],
+  described: readonly (readonly string[])[],
   { nodes }: Plan,
   system: System,
 ): readonly (string | null)[] {
@@ -186,7 +186,7 @@ function openings(
   let first: number | null = null;
   let sentences: string[] = [];
   timed.forEach((fault, i) => {
-    if ((told[i] ?? []).length > 0 || sentences.length >= MOST_SENTENCES) first = null;
+    if ((described[i] ?? []).length > 0 || sentences.length >= MOST_SENTENCES) first = null;
     const sentence = faultSentence(fault, contextOf(nodes, system));
     if (sentence === null) return;
     if (first === null) {

@@ -7,7 +7,7 @@ import type { Plan } from '../../kernel/plan.ts';
 import type { System, Variant } from '../../system-interface/system.ts';
 import { counted } from '../terminal/table.ts';
 import { capitalised, shortened, tame } from './code.ts';
-import { type Seen, tellBriefly } from './news.ts';
+import { type Seen, describeBriefly } from './news.ts';
 
 interface Head {
   /** The mutant. Undefined if the run has a violation without a mutant. */
@@ -35,17 +35,17 @@ export function sourceOf(variant: Variant | undefined, target: Violation): strin
 
 export function headParagraphs({ variant, plan, target, system, seen }: Head): readonly string[] {
   const { checker, message, source } = target;
-  const story = tellBriefly(seen.trace, system, target).join(' ');
+  const story = describeBriefly(seen.trace, system, target).join(' ');
   const led = story === '' ? '' : `${story} `;
-  const harm = `${led}Then ${checker} reports a violation: ${shortened(message)}`;
+  const verdict = `${led}Then ${checker} reports a violation: ${shortened(message)}`;
   const rule = `The checker is based on ${source}.`;
   if (variant === undefined) {
-    return [`${capitalised(titleOf(variant, target))}.`, harm, rule, FAILS];
+    return [`${capitalised(titleOf(variant, target))}.`, verdict, rule, FAILS];
   }
   const { id, explanation } = variant;
   return [
     explanation,
-    `This run shows it with \`--break ${id}\` in a cluster of ${counted(plan.nodes.length, 'node')}. ${harm}`,
+    `This run shows it with \`--break ${id}\` in a cluster of ${counted(plan.nodes.length, 'node')}. ${verdict}`,
     `For the correct behaviour see ${variant.source}. ${rule}`,
     PASSES,
   ];

@@ -13,7 +13,7 @@ import type { Case } from '../../run/cases/case-type.ts';
 import { type Outcome, run } from '../../run/run.ts';
 import type { System } from '../../system-interface/system.ts';
 import { enumerated } from '../../system-interface/words.ts';
-import { Causes, tellEvent } from '../runs/timeline-lines.ts';
+import { Causes, describeEvent } from '../runs/timeline-lines.ts';
 import { capitalised, shortened } from './code.ts';
 
 /** The outcome of a run with what its observers recorded. */
@@ -100,7 +100,7 @@ function isTimedCrash(happening: Happening): boolean {
 }
 
 /** Returns for each part of the run the sentences about its news and about its violations. */
-export function tellStretches(
+export function describeStretches(
   trace: Trace,
   system: System,
   violations: readonly Violation[],
@@ -110,37 +110,37 @@ export function tellStretches(
   return stretches(trace).map((events, i, all) => {
     const news = events
       .flatMap((traced) => newsOf(traced, causes, system))
-      .filter(({ text }) => !isTold(text, i))
+      .filter(({ text }) => !isShown(text, i))
       // The event of the violation is always mentioned.
       .map((each) => (each.event === target.event ? { ...each, rank: -1 } : each));
     const upTo = all[i + 1]?.[0]?.event ?? Infinity;
     const from = events[0]?.event ?? Infinity;
     const seen = violations.filter(({ event, checker }) => event >= from && event < upTo && checker === target.checker);
-    return [...chosen(news, MOST).map(({ text }) => `${text}.`), ...seen.map(tellViolation)];
+    return [...chosen(news, MOST).map(({ text }) => `${text}.`), ...seen.map(describeViolation)];
   });
 }
 
 /** Whether the script shows this already: in the statement of a crash, or in the options of the cluster. */
-function isTold(text: string, stretch: number): boolean {
+function isShown(text: string, stretch: number): boolean {
   return stretch === 0
     ? /^Node \d+ starts as/.test(text)
     : /^Node \d+ crashes \(all its writes were on disk\)$/.test(text);
 }
 
-function tellViolation({ checker, message }: Violation): string {
+function describeViolation({ checker, message }: Violation): string {
   return `Here ${checker} reports a violation: ${shortened(message)}`;
 }
 
 /** Describes in a few sentences what led to the violation, with the last few events of each important kind. */
-export function tellBriefly(trace: Trace, system: System, target: Violation): readonly string[] {
+export function describeBriefly(trace: Trace, system: System, target: Violation): readonly string[] {
   const causes = new Causes(trace.events);
   const all = trace.events
     .filter(({ event }) => event <= target.event)
     .flatMap((traced) => newsOf(traced, causes, system));
   const best = AT_HEAD.flatMap(({ kind, most }) => all.filter(({ text }) => kind.test(text)).slice(-most));
   const atLast = all.filter(({ event }) => event === target.event);
-  const told = new Set([...atLast, ...best].slice(0, MOST_AT_HEAD));
-  return all.filter((news) => told.has(news)).map(({ text }) => `${text}.`);
+  const described = new Set([...atLast, ...best].slice(0, MOST_AT_HEAD));
+  return all.filter((news) => described.has(news)).map(({ text }) => `${text}.`);
 }
 
 const AT_HEAD: readonly { readonly kind: RegExp; readonly most: number }[] = [
@@ -159,13 +159,13 @@ function chosen(news: readonly News[], most: number): readonly News[] {
 }
 
 function newsOf(traced: TracedEvent, causes: Causes, system: System): readonly News[] {
-  const lines = tellEvent(traced, causes, system.narrate).filter(({ weight }) => weight === 'news');
+  const lines = describeEvent(traced, causes, system.narrate).filter(({ weight }) => weight === 'news');
   return lines.flatMap(({ subject, clauses: done }) => {
-    const clauses = isParticipant(subject) ? worthTelling(done) : [];
+    const clauses = isParticipant(subject) ? noteworthy(done) : [];
     if (clauses.length === 0) return [];
-    const told = enumerated(clauses);
+    const described = enumerated(clauses);
     const { event, timeUs } = traced;
-    return [{ event, timeUs, text: capitalised(shortened(`${subject} ${told}`)), rank: rankOf(told) }];
+    return [{ event, timeUs, text: capitalised(shortened(`${subject} ${described}`)), rank: rankOf(described) }];
   });
 }
 
@@ -175,7 +175,7 @@ function isParticipant(subject: string): boolean {
 }
 
 /** Removes clauses about messages, and clauses that follow from another clause. */
-function worthTelling(done: readonly string[]): readonly string[] {
+function noteworthy(done: readonly string[]): readonly string[] {
   const clauses = done.filter((clause) => !SMALL_TALK.test(clause));
   return clauses.filter(
     (clause) => !FOLLOWS.some(({ what, from }) => what.test(clause) && clauses.some((other) => from.test(other))),

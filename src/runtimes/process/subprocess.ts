@@ -1,5 +1,5 @@
 /**
- * A process that this one asks and waits for, without promises, because a run is synchronous. `keeper.ts` watches over
+ * A process that this one asks and waits for, without promises, because a run is synchronous. `watchdog.ts` watches over
  * it in a thread of its own.
  */
 import { execFileSync } from 'node:child_process';
@@ -10,9 +10,9 @@ import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_thread
 import { packagePath } from '../../io/package-files.ts';
 import { LibraryFailure, LibraryOverrun } from '../binary-interface/channel.ts';
 import { firstLines } from '../binary-interface/first-lines.ts';
-import { endGroup, type Ending, type KeeperData, SHARED } from './watchdog.ts';
+import { endGroup, type Ending, type WatchdogData, SHARED } from './watchdog.ts';
 
-const KEEPER = packagePath('dist/runtimes/process/watchdog.js');
+const WATCHDOG = packagePath('dist/runtimes/process/watchdog.js');
 
 /**
  * During a run, functions such as `process.nextTick` may be replaced by ones that throw. `outside` runs code without
@@ -52,8 +52,8 @@ class Subprocess {
       const pipes = [join(folder, 'in'), join(folder, 'out')] as const;
       execFileSync('mkfifo', pipes);
       const { port1, port2 } = this.endings;
-      const workerData: KeeperData = { command, pipes, shared: this.shared, port: port2 };
-      new Worker(KEEPER, { workerData, transferList: [port2] }).unref();
+      const workerData: WatchdogData = { command, pipes, shared: this.shared, port: port2 };
+      new Worker(WATCHDOG, { workerData, transferList: [port2] }).unref();
       port1.unref();
       this.input = openSync(pipes[0], 'w');
       this.output = openSync(pipes[1], 'r');

@@ -7,7 +7,7 @@ import { spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
 import { type MessagePort, workerData } from 'node:worker_threads';
 
-export interface KeeperData {
+export interface WatchdogData {
   readonly command: readonly string[];
   /** The named pipes for its standard input and output. */
   readonly pipes: readonly [input: string, output: string];
@@ -42,7 +42,7 @@ const LOOK_MS = 250;
 /** Of the process's error output, this much is kept. */
 const KEPT_CHARACTERS = 4000;
 
-function keep({ command: [program = '', ...words], pipes, shared, port }: KeeperData): void {
+function watch({ command: [program = '', ...words], pipes, shared, port }: WatchdogData): void {
   const [input, output] = [openSync(pipes[0], 'r'), openSync(pipes[1], 'w')];
   // In a group of its own, Ctrl-C does not reach it, so a campaign can finish its runs.
   const child = spawn(program, words, { stdio: [input, output, 'pipe'], detached: true });
@@ -98,8 +98,8 @@ function memoryMb(pid: number | undefined): number {
 }
 
 const data: unknown = workerData;
-if (isKeeperData(data)) keep(data);
+if (isWatchdogData(data)) watch(data);
 
-function isKeeperData(value: unknown): value is KeeperData {
+function isWatchdogData(value: unknown): value is WatchdogData {
   return typeof value === 'object' && value !== null && 'pipes' in value;
 }

@@ -1,19 +1,19 @@
 /** Describes what the nodes of a library do, in the words of Raft where they are the same. */
 import type { NodeId, Effect, NodeEvent } from '../../protocol.ts';
 import { raftNarrator } from '../raft/narrate.ts';
-import { tellCommand } from '../../consensus/describe/narrate-words.ts';
+import { describeCommand } from '../../consensus/describe/narrate-words.ts';
 import type { Narrator } from '../../system-interface/system.ts';
 import type { LibraryMessageType } from './library.ts';
 import type { Hosted, HostedChange, HostedMessage, HostedRecord, HostedState } from './vocabulary.ts';
 
 export const libraryNarrator: Omit<Narrator<Hosted>, 'changes'> = {
   message: (message) => joined(describe(message)),
-  event: tellEvent,
-  effect: tellEffect,
-  command: tellCommand,
+  event: describeEvent,
+  effect: describeEffect,
+  command: describeCommand,
   ...(raftNarrator.result === undefined ? {} : { result: raftNarrator.result }),
-  record: tellRecord,
-  state: tellState,
+  record: describeRecord,
+  state: describeState,
 };
 
 type Text = readonly [name: string, ...details: readonly string[]];
@@ -22,16 +22,16 @@ function joined([name, ...details]: Text): string {
   return `${name}${inParentheses(details)}`;
 }
 
-function tellEvent(event: NodeEvent<Hosted>): string {
+function describeEvent(event: NodeEvent<Hosted>): string {
   switch (event.type) {
     case 'message':
       return addressed('receives', describe(event.message), `from node ${event.from}`);
     case 'timer':
       return TIMERS[event.timer] ?? `has a ${event.timer} timeout`;
     case 'request':
-      return `receives request ${event.request} to ${tellCommand(event.command)}`;
+      return `receives request ${event.request} to ${describeCommand(event.command)}`;
     case 'resumed':
-      return event.signal.type === 'deferred' ? tellEvent(event.signal.event) : 'has a write on disk';
+      return event.signal.type === 'deferred' ? describeEvent(event.signal.event) : 'has a write on disk';
   }
 }
 
@@ -53,12 +53,12 @@ function inParentheses(details: readonly string[]): string {
   return details.length === 0 ? '' : ` (${details.join(', ')})`;
 }
 
-function tellEffect(effect: Effect<Hosted>): string | null {
+function describeEffect(effect: Effect<Hosted>): string | null {
   switch (effect.type) {
     case 'send':
       return isHeartbeat(effect.message) ? null : addressed('sends', describe(effect.message), `to node ${effect.to}`);
     case 'apply':
-      return `applies entry ${effect.index} (${tellCommand(effect.command)})`;
+      return `applies entry ${effect.index} (${describeCommand(effect.command)})`;
     case 'reply':
       return raftNarrator.effect(effect);
     case 'persist':
@@ -100,16 +100,16 @@ function describe({ type, term, entryCount, granted, matchIndex, snapshot }: Hos
   return [NAMES[type], ...inTerm];
 }
 
-function tellRecord({ records }: HostedRecord): string {
-  return records.map(tellChange).join('; ');
+function describeRecord({ records }: HostedRecord): string {
+  return records.map(describeChange).join('; ');
 }
 
-function tellChange(change: HostedChange): string {
+function describeChange(change: HostedChange): string {
   switch (change.type) {
     case 'hardState':
-      return `${tellVote(change.term, change.votedFor)}, committed up to index ${change.commit}`;
+      return `${describeVote(change.term, change.votedFor)}, committed up to index ${change.commit}`;
     case 'append':
-      return `entry ${change.index}: term ${change.entry.term}, ${tellCommand(change.entry.command)}`;
+      return `entry ${change.index}: term ${change.entry.term}, ${describeCommand(change.entry.command)}`;
     case 'truncate':
       return `log truncated from index ${change.fromIndex}`;
     case 'snapshot':
@@ -119,11 +119,11 @@ function tellChange(change: HostedChange): string {
   }
 }
 
-function tellVote(term: number, votedFor: NodeId | null): string {
+function describeVote(term: number, votedFor: NodeId | null): string {
   return `term ${term}, ${votedFor === null ? 'no vote' : `a vote for node ${votedFor}`}`;
 }
 
-function tellState({
+function describeState({
   role,
   currentTerm,
   votedFor,
@@ -134,7 +134,7 @@ function tellState({
   lines,
 }: HostedState): readonly string[] {
   return [
-    `${role} of ${tellVote(currentTerm, votedFor)}, ${leader === null ? 'knows no leader' : `leader: node ${leader}`}`,
+    `${role} of ${describeVote(currentTerm, votedFor)}, ${leader === null ? 'knows no leader' : `leader: node ${leader}`}`,
     `log: ${log.lastIndex < log.firstIndex ? 'empty' : `entries ${log.firstIndex} to ${log.lastIndex}`}`,
     `committed up to index ${commitIndex}, applied up to index ${lastApplied}`,
     ...lines,

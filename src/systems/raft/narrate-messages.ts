@@ -4,7 +4,7 @@
  */
 import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../protocol.ts';
-import { tellCommand, tellPieces } from '../../consensus/describe/narrate-words.ts';
+import { describeCommand, describePieces } from '../../consensus/describe/narrate-words.ts';
 import type { Entry } from '../../consensus/log/entry.ts';
 import type {
   AppendEntries,
@@ -19,7 +19,7 @@ import type {
 type MessageText = readonly [name: string, ...details: readonly string[]];
 
 /** "a vote request (term 3, empty log)" */
-export function tellMessage(message: Message): string {
+export function describeMessage(message: Message): string {
   const [name, ...details] = describe(message);
   return `${name}${inBrackets(details)}`;
 }
@@ -28,14 +28,14 @@ export function tellMessage(message: Message): string {
  * "receives entry 5 from node 1 (term 3, after index 4 of term 2)". Commands are left out, because they are
  * described when the node appends the entries.
  */
-export function tellReceived(from: NodeId, message: Message): string {
+export function describeReceived(from: NodeId, message: Message): string {
   const [name, ...details] =
     message.type === 'appendEntries' ? describeAppendEntries(message, false) : describe(message);
   return `receives ${name} from node ${from}${inBrackets(details)}`;
 }
 
 /** "sends a vote to node 1 (term 3)". Null for heartbeats and the replies to them. */
-export function tellSend(to: NodeId, message: Message): string | null {
+export function describeSend(to: NodeId, message: Message): string | null {
   if (isHeartbeatOrReply(message)) return null;
   const [name, ...details] = describe(message);
   return `sends ${name} to node ${to}${inBrackets(details)}`;
@@ -56,13 +56,13 @@ function describe(message: Message): MessageText {
       return [
         'a vote request',
         `term ${message.term}`,
-        tellLogEnd(message),
+        describeLogEnd(message),
         ...(message.transfer ? ['leadership transfer'] : []),
       ];
     case 'requestVoteReply':
       return [message.voteGranted ? 'a vote' : 'a vote rejection', `term ${message.term}`];
     case 'requestPreVote':
-      return ['a pre-vote request', `for term ${message.term}`, tellLogEnd(message)];
+      return ['a pre-vote request', `for term ${message.term}`, describeLogEnd(message)];
     case 'requestPreVoteReply':
       return message.preVoteGranted
         ? ['a pre-vote', `for term ${message.forTerm}`]
@@ -86,7 +86,7 @@ function describe(message: Message): MessageText {
   }
 }
 
-function tellLogEnd({ lastLogIndex, lastLogTerm }: RequestVote | RequestPreVote): string {
+function describeLogEnd({ lastLogIndex, lastLogTerm }: RequestVote | RequestPreVote): string {
   return lastLogIndex === 0 ? 'empty log' : `log ends at index ${lastLogIndex} of term ${lastLogTerm}`;
 }
 
@@ -98,22 +98,22 @@ function describeAppendEntries(request: AppendEntries, withCommands: boolean): M
   const after = prevLogIndex === 0 ? [] : [`after index ${prevLogIndex} of term ${prevLogTerm}`];
   const sent = entries.at(-1)?.term === term ? [] : [`sent in term ${term}`];
   return [
-    tellIndexes(prevLogIndex + 1, entries.length),
-    ...tellContents(entries, withCommands),
+    describeIndexes(prevLogIndex + 1, entries.length),
+    ...describeContents(entries, withCommands),
     ...after,
     ...commit,
     ...sent,
   ];
 }
 
-function tellIndexes(first: number, count: number): string {
+function describeIndexes(first: number, count: number): string {
   return count === 1 ? `entry ${first}` : `entries ${first} to ${first + count - 1}`;
 }
 
-function tellContents(entries: readonly Entry[], withCommands: boolean): readonly string[] {
+function describeContents(entries: readonly Entry[], withCommands: boolean): readonly string[] {
   const [only] = entries;
   if (entries.length > 1 || only === undefined) return [`terms ${entries.map(({ term }) => term).join(' ')}`];
-  return [`term ${only.term}`, ...(withCommands ? [tellCommand(only.command)] : [])];
+  return [`term ${only.term}`, ...(withCommands ? [describeCommand(only.command)] : [])];
 }
 
 function describeAppendEntriesReply(reply: AppendEntriesReply): MessageText {
@@ -136,5 +136,5 @@ function describeInstallSnapshot({ header, offset, pieces }: InstallSnapshot): M
 function describeInstallSnapshotReply({ index, received, matchIndex }: InstallSnapshotReply): MessageText {
   const snapshot = `the snapshot up to index ${index}`;
   if (matchIndex > 0) return [`an acknowledgement of ${snapshot}`];
-  return [`a progress report on ${snapshot}`, `it has ${tellPieces(received)}`];
+  return [`a progress report on ${snapshot}`, `it has ${describePieces(received)}`];
 }

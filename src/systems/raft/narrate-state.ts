@@ -1,33 +1,33 @@
 /**
  * Describes the state of a Raft node in a few lines, for `replay --at`.
  */
-import { tellConfiguration, tellMembership, tellSnapshot } from '../../consensus/describe/words.ts';
+import { describeConfiguration, describeMembership, describeSnapshot } from '../../consensus/describe/words.ts';
 import { listOf } from '../../system-interface/words.ts';
-import { tellPieces } from '../../consensus/describe/narrate-words.ts';
+import { describePieces } from '../../consensus/describe/narrate-words.ts';
 import type { PendingRead, Progress, RaftState } from './node/state.ts';
 
-export function tellState(state: RaftState): readonly string[] {
+export function describeState(state: RaftState): readonly string[] {
   const { role, currentTerm, votedFor, leader, commitIndex, lastApplied, votesGranted } = state;
   const vote =
     votedFor === null ? 'has not voted' : `voted for ${votedFor === state.id ? 'itself' : `node ${votedFor}`}`;
   const led = leader === null || leader === state.id ? '' : ` (leader: node ${leader})`;
   const lines = [
     `${role} of term ${currentTerm}${led}, ${vote}`,
-    tellLog(state),
-    ...tellSnapshots(state),
+    describeLog(state),
+    ...describeSnapshots(state),
     `committed up to index ${commitIndex}, applied up to index ${lastApplied}`,
-    tellMembers(state),
-    ...tellSessions(state),
+    describeMembers(state),
+    ...describeSessions(state),
   ];
   if (role === 'candidate') lines.push(`votes so far: ${listOf('node', votesGranted)}`);
   if (state.preVotesGranted !== null) {
     lines.push(`pre-votes for term ${currentTerm + 1} so far: ${listOf('node', state.preVotesGranted)}`);
   }
-  lines.push(...state.progress.map(tellProgress), ...tellLeadership(state), ...tellReads(state));
+  lines.push(...state.progress.map(describeProgress), ...describeLeadership(state), ...describeReads(state));
   return lines;
 }
 
-function tellLog({ log }: RaftState): string {
+function describeLog({ log }: RaftState): string {
   const { baseIndex, baseTerm, firstIndex, lastIndex } = log;
   const compacted = baseIndex === 0 ? '' : `, compacted up to index ${baseIndex} of term ${baseTerm}`;
   if (lastIndex === baseIndex) return `log: empty${compacted}`;
@@ -46,28 +46,30 @@ function termRuns(log: RaftState['log']): string {
   return runs.join(', ');
 }
 
-function tellSnapshots({ snapshot, compacting, reception }: RaftState): readonly string[] {
+function describeSnapshots({ snapshot, compacting, reception }: RaftState): readonly string[] {
   const lines: string[] = [];
   if (snapshot !== null) {
     const where = compacting ? ', not on disk yet' : '';
-    lines.push(`has ${tellSnapshot(snapshot)} (${tellPieces(snapshot.pieceCount)}${where})`);
+    lines.push(`has ${describeSnapshot(snapshot)} (${describePieces(snapshot.pieceCount)}${where})`);
   }
   if (reception !== null) {
     const { header, pieces } = reception;
-    lines.push(`is receiving ${tellSnapshot(header)} (${pieces.length} of ${tellPieces(header.pieceCount)} so far)`);
+    lines.push(
+      `is receiving ${describeSnapshot(header)} (${pieces.length} of ${describePieces(header.pieceCount)} so far)`,
+    );
   }
   return lines;
 }
 
-function tellMembers({ id, adopted, commitIndex }: RaftState): string {
+function describeMembers({ id, adopted, commitIndex }: RaftState): string {
   const { index, configuration } = adopted;
   const committed = index > commitIndex ? ' (not committed)' : '';
   const origin = index === 0 ? 'initial configuration' : `configuration from index ${index}${committed}`;
-  const self = tellMembership(configuration, id);
-  return `${origin}: ${tellConfiguration(configuration)}${self === '' ? '' : ` (this node is ${self})`}`;
+  const self = describeMembership(configuration, id);
+  return `${origin}: ${describeConfiguration(configuration)}${self === '' ? '' : ` (this node is ${self})`}`;
 }
 
-function tellSessions({ machine }: RaftState): readonly string[] {
+function describeSessions({ machine }: RaftState): readonly string[] {
   return machine.pieces().flatMap((piece) => {
     if (piece.type !== 'session') return [];
     const { session, lastActiveUs, replies } = piece;
@@ -78,16 +80,16 @@ function tellSessions({ machine }: RaftState): readonly string[] {
   });
 }
 
-function tellProgress({ id, nextIndex, matchIndex, mode, transmission }: Progress): string {
+function describeProgress({ id, nextIndex, matchIndex, mode, transmission }: Progress): string {
   if (transmission === null) return `node ${id}: matchIndex ${matchIndex}, nextIndex ${nextIndex} (${mode})`;
   const { snapshot, received } = transmission;
   return (
-    `node ${id}: matchIndex ${matchIndex}, is receiving ${tellSnapshot(snapshot)} (${received} of ` +
-    `${tellPieces(snapshot.pieceCount)} so far)`
+    `node ${id}: matchIndex ${matchIndex}, is receiving ${describeSnapshot(snapshot)} (${received} of ` +
+    `${describePieces(snapshot.pieceCount)} so far)`
   );
 }
 
-function tellLeadership(state: RaftState): readonly string[] {
+function describeLeadership(state: RaftState): readonly string[] {
   const { role, nowUs, settings, transfer, leaseForfeited, quorumAnsweredUs } = state;
   const lines: string[] = [];
   if (transfer !== null) {
@@ -104,16 +106,16 @@ function tellLeadership(state: RaftState): readonly string[] {
   return lines;
 }
 
-function tellReads(state: RaftState): readonly string[] {
+function describeReads(state: RaftState): readonly string[] {
   return [
-    ...state.pendingReads.map((read) => tellPendingRead(state, read)),
+    ...state.pendingReads.map((read) => describePendingRead(state, read)),
     ...state.askedReads.map(
       ({ request, read }) => `request ${request} to read ${read.key} is waiting for a read index`,
     ),
   ];
 }
 
-function tellPendingRead(state: RaftState, { asker, readIndex, round }: PendingRead): string {
+function describePendingRead(state: RaftState, { asker, readIndex, round }: PendingRead): string {
   const needs: string[] = [];
   if (readIndex === null) needs.push(`an entry of term ${state.currentTerm} is committed`);
   if (round > state.answeredRound)

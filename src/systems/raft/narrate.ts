@@ -4,41 +4,41 @@
  */
 import { unreachable } from '../../base/assert.ts';
 import type { Answer, Effect, NodeEvent, NodeId } from '../../protocol.ts';
-import { tellSnapshot } from '../../consensus/describe/words.ts';
+import { describeSnapshot } from '../../consensus/describe/words.ts';
 import type { Narrator } from '../../system-interface/system.ts';
-import { tellMessage, tellReceived, tellSend } from './narrate-messages.ts';
-import { tellState } from './narrate-state.ts';
-import { inWords, tellCommand, tellEntry } from '../../consensus/describe/narrate-words.ts';
+import { describeMessage, describeReceived, describeSend } from './narrate-messages.ts';
+import { describeState } from './narrate-state.ts';
+import { inWords, describeCommand, describeEntry } from '../../consensus/describe/narrate-words.ts';
 import type { Outcome, Result } from '../../consensus/log/command.ts';
 import type { JournalRecord } from './node/journal.ts';
 import type { Raft, Signal, Term } from './node/state.ts';
 
 export const raftNarrator: Omit<Narrator<Raft>, 'changes'> = {
-  message: tellMessage,
-  event: tellEvent,
-  effect: tellEffect,
-  command: tellCommand,
-  result: tellResult,
-  record: tellRecord,
-  state: tellState,
+  message: describeMessage,
+  event: describeEvent,
+  effect: describeEffect,
+  command: describeCommand,
+  result: describeResult,
+  record: describeRecord,
+  state: describeState,
 };
 
-function tellEvent(event: NodeEvent<Raft>): string {
+function describeEvent(event: NodeEvent<Raft>): string {
   switch (event.type) {
     case 'message':
-      return tellReceived(event.from, event.message);
+      return describeReceived(event.from, event.message);
     case 'timer':
-      return tellTimer(event.timer);
+      return describeTimer(event.timer);
     case 'request':
-      return `receives request ${event.request} to ${tellCommand(event.command)}`;
+      return `receives request ${event.request} to ${describeCommand(event.command)}`;
     case 'resumed':
-      return tellSignal(event.signal);
+      return describeSignal(event.signal);
     default:
       return unreachable(event);
   }
 }
 
-function tellTimer(timer: string): string {
+function describeTimer(timer: string): string {
   switch (timer) {
     case 'transfer':
       return 'has a leadership transfer timeout';
@@ -51,7 +51,7 @@ function tellTimer(timer: string): string {
   }
 }
 
-function tellSignal(signal: Signal): string {
+function describeSignal(signal: Signal): string {
   switch (signal.type) {
     case 'voted':
       return `has its own vote on disk (term ${signal.term})`;
@@ -65,16 +65,16 @@ function tellSignal(signal: Signal): string {
 }
 
 /** Null for heartbeats and the replies to them, for timers, and for writes that are not durable yet. */
-function tellEffect(effect: Effect<Raft>): string | null {
+function describeEffect(effect: Effect<Raft>): string | null {
   switch (effect.type) {
     case 'send':
-      return tellSend(effect.to, effect.message);
+      return describeSend(effect.to, effect.message);
     case 'apply': {
       const took = effect.tookEffect === false ? ' without effect' : '';
-      return `applies entry ${effect.index} (${tellCommand(effect.command)})${took}`;
+      return `applies entry ${effect.index} (${describeCommand(effect.command)})${took}`;
     }
     case 'reply':
-      return tellAnswer(effect.request, effect.answer);
+      return describeAnswer(effect.request, effect.answer);
     case 'persist':
     case 'resume':
     case 'setTimer':
@@ -85,10 +85,10 @@ function tellEffect(effect: Effect<Raft>): string | null {
   }
 }
 
-function tellAnswer(request: number, answer: Answer<Result>): string {
+function describeAnswer(request: number, answer: Answer<Result>): string {
   switch (answer.type) {
     case 'ok':
-      return `answers request ${request} (${tellResult(answer.result)})`;
+      return `answers request ${request} (${describeResult(answer.result)})`;
     case 'redirect':
       return answer.to === undefined
         ? `rejects request ${request} because it knows no leader`
@@ -102,34 +102,34 @@ function tellAnswer(request: number, answer: Answer<Result>): string {
   }
 }
 
-function tellResult({ index, value }: Result): string {
-  return value === null ? `done at index ${index}` : `${tellOutcome(value)} at index ${index}`;
+function describeResult({ index, value }: Result): string {
+  return value === null ? `done at index ${index}` : `${describeOutcome(value)} at index ${index}`;
 }
 
-function tellOutcome(value: Exclude<Outcome, null>): string {
+function describeOutcome(value: Exclude<Outcome, null>): string {
   return typeof value === 'boolean' ? (value ? 'set' : 'not set') : inWords(value);
 }
 
-function tellRecord(record: JournalRecord): string {
+function describeRecord(record: JournalRecord): string {
   switch (record.type) {
     case 'hardState':
-      return tellHardState(record.term, record.votedFor);
+      return describeHardState(record.term, record.votedFor);
     case 'append':
-      return `entry ${record.index}: ${tellEntry(record.entry)}`;
+      return `entry ${record.index}: ${describeEntry(record.entry)}`;
     case 'truncate':
       return `log truncated from index ${record.fromIndex}`;
     case 'snapshot':
-      return tellSnapshot(record.snapshot);
+      return describeSnapshot(record.snapshot);
     case 'checkpoint': {
       const { term, votedFor, snapshot, entries } = record;
       const log = entries.length === 0 ? 'an empty log' : `a log up to index ${snapshot.index + entries.length}`;
-      return `${tellHardState(term, votedFor)}, ${tellSnapshot(snapshot)} and ${log}`;
+      return `${describeHardState(term, votedFor)}, ${describeSnapshot(snapshot)} and ${log}`;
     }
     default:
       return unreachable(record);
   }
 }
 
-function tellHardState(term: Term, votedFor: NodeId | null): string {
+function describeHardState(term: Term, votedFor: NodeId | null): string {
   return `term ${term}, ${votedFor === null ? 'no vote' : `a vote for node ${votedFor}`}`;
 }

@@ -90,10 +90,10 @@ const narrate: Narrator<Register> = {
       tell(node, { version, lastVersion, value }) {
         const before = last.get(node) ?? { version: 0, lastVersion: 0 };
         last.set(node, { version, lastVersion });
-        const told: Change[] = [];
+        const described: Change[] = [];
         // Each version is an aspect of its own, so that explanations keep their causes apart.
         for (let lost = lastVersion + 1; lost <= before.lastVersion; lost++) {
-          told.push({
+          described.push({
             text: `has lost version ${lost}`,
             sets: [`version/${lost}`],
             needs: [`version/${lost}`],
@@ -102,17 +102,17 @@ const narrate: Narrator<Register> = {
         }
         if (lastVersion > before.lastVersion) {
           const lacks = [`version/${lastVersion}`];
-          told.push({ text: `begins to write version ${lastVersion}`, sets: lacks, needs: [], heard: [], lacks });
+          described.push({ text: `begins to write version ${lastVersion}`, sets: lacks, needs: [], heard: [], lacks });
         }
         if (version !== before.version) {
-          told.push({
+          described.push({
             text: `now holds "${value}", version ${version}`,
             sets: ['value'],
             needs: [`version/${version}`],
             heard: [],
           });
         }
-        return told;
+        return described;
       },
     };
   },

@@ -7,7 +7,7 @@ import { recordRun } from '../../../src/report/recording/record-run.ts';
 import type { Case } from '../../../src/run/cases/case-type.ts';
 import { run } from '../../../src/run/run.ts';
 import type { NodePicture } from '../../../src/system-interface/picture.ts';
-import { tellCommand } from '../../../src/consensus/describe/narrate-words.ts';
+import { describeCommand } from '../../../src/consensus/describe/narrate-words.ts';
 import type { RaftState } from '../../../src/systems/raft/node/state.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { RAFT_CASES } from '../../support/recorded.ts';
@@ -76,7 +76,7 @@ function flatState({
   const cells = Array.from({ length: log.lastIndex - log.baseIndex }, (_, i) => {
     const index = log.baseIndex + 1 + i;
     const { term, command } = log.entryAt(index);
-    return { index, term, text: tellCommand(command) };
+    return { index, term, text: describeCommand(command) };
   });
   return {
     role,

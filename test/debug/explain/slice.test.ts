@@ -54,7 +54,7 @@ function sliced(
   cuts = new CutWatch(),
 ): { readonly steps: readonly (readonly [event: number, because: readonly number[]])[]; readonly omitted: number } {
   const hints = { background: ['lead'], answersNeed: [] };
-  const { steps, omitted } = sliceOf(fallen, new TraceIndex(events), cuts, { limit, hints, isTold: () => true });
+  const { steps, omitted } = sliceOf(fallen, new TraceIndex(events), cuts, { limit, hints, isShown: () => true });
   return { steps: steps.map(({ traced: { event }, because }) => [event, because]), omitted };
 }
 
@@ -181,7 +181,7 @@ test('what a crash took away is told with the crash, and with how it had come to
   const { steps } = sliceOf(violation(4), new TraceIndex(events), new CutWatch(), {
     limit: undefined,
     hints: { background: [], answersNeed: [] },
-    isTold: () => true,
+    isShown: () => true,
   });
   expect(steps[1]?.traced.happenings).toEqual([crash]);
 });

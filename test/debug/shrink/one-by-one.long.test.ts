@@ -55,7 +55,7 @@ function follow(from: Case, takes: (testCase: Case) => boolean, most = Infinity)
 describe('simpler Cases, one by one', () => {
   test('are Cases, each simpler than the one that it comes from, whichever of them are taken', () => {
     fc.assert(
-      fc.property(fc.nat(1000), fc.infiniteStream(fc.integer({ min: 0, max: 9 })), (seed, luck) => {
+      fc.property(fc.nat(1000), fc.infiniteStream(fc.integer({ min: 0, max: 9 })), (seed, seeds) => {
         let last = drawn(seed, 'membership');
         follow(
           last,
@@ -66,7 +66,7 @@ describe('simpler Cases, one by one', () => {
               isBelow(measure(testCase), measure(last)),
               `${String(measure(testCase))} below ${String(measure(last))}`,
             ).toBe(true);
-            const takes = luck.next().value === 0;
+            const takes = seeds.next().value === 0;
             if (takes) last = testCase;
             return takes;
           },

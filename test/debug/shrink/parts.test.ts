@@ -15,9 +15,9 @@ import type { Case } from '../../../src/run/cases/case-type.ts';
 import { run } from '../../../src/run/run.ts';
 import { drawCase } from '../../../src/run/plans/swarm.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
-import { firstHarm, known } from '../../support/failing.ts';
+import { firstDamage, known } from '../../support/failing.ts';
 
-const found = firstHarm('no-uptodate');
+const found = firstDamage('no-uptodate');
 const cut = cutBehind({ testCase: found.testCase, timeUs: found.violation.timeUs, event: found.violation.event });
 
 /** All that is first proposed. */
@@ -68,7 +68,7 @@ describe('writing a run out', () => {
 });
 
 describe('a Case from its file', () => {
-  const retried = firstHarm('retry-no-dedupe');
+  const retried = firstDamage('retry-no-dedupe');
   const step = writeOut(
     cutBehind({ testCase: retried.testCase, timeUs: retried.violation.timeUs, event: retried.violation.event }),
     raftSystem,

@@ -7,7 +7,7 @@ import type { Case } from '../../../src/run/cases/case-type.ts';
 import { run } from '../../../src/run/run.ts';
 import { findTarget } from '../../../src/run/target.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
-import { firstHarm, known } from '../../support/failing.ts';
+import { firstDamage, known } from '../../support/failing.ts';
 
 const ATTEMPTS = 4000;
 
@@ -26,7 +26,7 @@ const CASES = [
 ] as const;
 
 describe.each(CASES)('%s', (mutant, most, nodes) => {
-  const found = firstHarm(mutant);
+  const found = firstDamage(mutant);
   const result = shrinkCase(found, raftSystem, ATTEMPTS);
   const small = known(result.case);
 
@@ -57,20 +57,20 @@ describe.each(CASES)('%s', (mutant, most, nodes) => {
   });
 
   test('comes to the same each time', () => {
-    expect(shrinkCase(firstHarm(mutant), raftSystem, ATTEMPTS)).toEqual(result);
+    expect(shrinkCase(firstDamage(mutant), raftSystem, ATTEMPTS)).toEqual(result);
   });
 });
 
 describe('what is kept', () => {
   test('is the first that tells of harm, not the broken rule that came before it', () => {
-    const found = firstHarm('commit-prior-term', 80);
+    const found = firstDamage('commit-prior-term', 80);
     expect(found.violation.checker).toBe('leader-completeness');
     const { violation } = shrinkCase(found, raftSystem, 500);
     expect(violation?.checker).toBe('leader-completeness');
   });
 
   test('is the violation of the checker that was asked for', () => {
-    const { testCase } = firstHarm('commit-prior-term', 80);
+    const { testCase } = firstDamage('commit-prior-term', 80);
     const found = known(findTarget(testCase, raftSystem, 'commit-is-justified'));
     const { violation, after } = shrinkCase(found, raftSystem, ATTEMPTS);
     expect(violation?.checker).toBe('commit-is-justified');
@@ -78,7 +78,7 @@ describe('what is kept', () => {
   });
 
   test('a budget of attempts ends it, with the smallest so far', () => {
-    const found = firstHarm('vote-not-persisted');
+    const found = firstDamage('vote-not-persisted');
     const { attempts, complete, after, case: small } = shrinkCase(found, raftSystem, 30);
     expect(complete).toBe(false);
     expect(attempts).toBeLessThan(200);
@@ -89,7 +89,7 @@ describe('what is kept', () => {
 
   test('also then its nodes are counted from 1, as a script has them', () => {
     // So many attempts that some nodes are gone, and what is left has not been tidied.
-    const { case: small, complete } = shrinkCase(firstHarm('no-uptodate'), raftSystem, 60);
+    const { case: small, complete } = shrinkCase(firstDamage('no-uptodate'), raftSystem, 60);
     expect(complete).toBe(false);
     const { nodes } = known(small).plan;
     expect(nodes.length).toBeLessThan(5);

@@ -9,7 +9,7 @@ import { micros, target } from '../../../src/kernel/faults/fields.ts';
 import type { FaultAction } from '../../../src/kernel/plan.ts';
 import { duration, inMs, lasting } from '../../../src/kernel/words.ts';
 import type { Micros } from '../../../src/protocol.ts';
-import { tellFault } from '../../../src/report/runs/fault-words.ts';
+import { describeFault } from '../../../src/report/runs/fault-words.ts';
 import { actionCode, faultSentence } from '../../../src/report/source/actions.ts';
 import { caseSchemaWith } from '../../../src/run/cases/case-schema.ts';
 import { checkCase } from '../../../src/run/cases/check-case.ts';
@@ -74,7 +74,7 @@ test('it changes a run, and ends', () => {
 
 test('reports and scripts describe it', () => {
   const context = { subject: null, nodes: [1, 2], command: String };
-  expect(tellFault(action, context, types)).toBe('hurry the clock of node 1 for 20 ms');
+  expect(describeFault(action, context, types)).toBe('hurry the clock of node 1 for 20 ms');
   expect(faultSentence(action, context, types)).toBe('The clock of node 1 hurries for 20 ms.');
   const style = { indent: '', imports: new Set<string>(), clientName: String };
   expect(actionCode(action, {}, style, types)).toBe('cluster.hurry(1, 20);');

@@ -75,7 +75,7 @@ const KNOWN_TAGS = new Set([
   'summary',
 ]);
 
-function expectHarmless(page: string): void {
+function expectNoDamage(page: string): void {
   expect([...tags(page)].filter((tag) => !KNOWN_TAGS.has(tag))).toEqual([]);
   expect(page).not.toContain(HOSTILE);
   expect(page).not.toMatch(/\son[a-z]+\s*=\s*["'a-z]/i);
@@ -96,7 +96,7 @@ describe('the page of a campaign', () => {
     expect(page).toContain('href="./a.run.html"');
     expect(page).toContain('href="./a.shrunk.json"');
     expect(page).toContain('whitewater campaign --seeds 40');
-    expectHarmless(page);
+    expectNoDamage(page);
   });
 
   test('begins with what went wrong and what to do; goals that were never reached are one line, if there are any', () => {
@@ -128,7 +128,7 @@ describe('the page of a campaign', () => {
 
   test('shows as text whatever a system, a file, a message or a goal is called', () => {
     const page = campaignPage(hostile(record()), pages, null);
-    expectHarmless(page);
+    expectNoDamage(page);
     expect(page).toContain('&lt;/script&gt;&lt;img src=x onerror=&quot;alert(1)&quot;&gt;');
   });
 
@@ -242,11 +242,11 @@ describe('the page of a table of mutants', () => {
     expect(page).toContain('found in 3 of 4 trials');
     expect(page.match(/its change took effect 7 times/g), 'only of the survivor').toHaveLength(1);
     expect(page).toContain('4 (1 to 9)');
-    expectHarmless(page);
+    expectNoDamage(page);
   });
 
   test('shows names as text', () => {
-    expectHarmless(mutantsPage(result(HOSTILE)));
+    expectNoDamage(mutantsPage(result(HOSTILE)));
   });
 
   test('is made of what is read back from its file, and of nothing that has another shape', () => {
@@ -285,7 +285,7 @@ describe('the page of a folder of cases', () => {
       new Map([[`${HOSTILE}.json`, null]]),
     );
     expect(page).toContain('1 not as expected');
-    expectHarmless(page);
+    expectNoDamage(page);
   });
 
   test('links to a file by its name alone, whatever that looks like', () => {

@@ -5,10 +5,10 @@ import { explain } from '../../../src/debug/explain/explain.ts';
 import { recordRun } from '../../../src/report/recording/record-run.ts';
 import { hasNews } from '../../../src/report/runs/story.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
-import { firstHarm } from '../../support/failing.ts';
+import { firstDamage } from '../../support/failing.ts';
 
 test.each(['no-uptodate', 'ack-before-sync', 'prevote-no-checkquorum'])('of %s', (mutant) => {
-  const found = firstHarm(mutant);
+  const found = firstDamage(mutant);
   const { violation, slice } = explain(found, raftSystem, undefined, hasNews(raftSystem.narrate));
   const view = recordRun({ ...found.testCase, stopAt: 'end', maxEvents: violation.event + 500 }, raftSystem);
   const same = view.violations.filter(

@@ -7,7 +7,7 @@ import { waysToWrite } from '../../../src/debug/shrink/write-out.ts';
 import type { FaultAction } from '../../../src/kernel/plan.ts';
 import { availableFaults } from '../../../src/report/recording/available-faults.ts';
 import { recordRun } from '../../../src/report/recording/record-run.ts';
-import { withFault, withOtherLuck, withoutStop } from '../../../src/report/recording/rerun.ts';
+import { withFault, reseededFrom, withoutStop } from '../../../src/report/recording/rerun.ts';
 import type { RunView } from '../../../src/report/recording/run-view.ts';
 import { formatCase, parseCase } from '../../../src/run/cases/case.ts';
 import type { Case } from '../../../src/run/cases/case-type.ts';
@@ -20,7 +20,7 @@ const ways = waysToWrite(drawn, whatHappened(drawn, raftSystem));
 const cases = [
   { name: 'seeded', testCase: drawn },
   { name: 'seeded, broken', testCase: raftSeed('default', 0, 'no-uptodate') },
-  { name: 'reseeded before', testCase: withOtherLuck(drawn, 500, 'before') },
+  { name: 'reseeded before', testCase: reseededFrom(drawn, 500, 'before') },
   { name: 'written out, still', testCase: present(ways[3], 'a way') },
   { name: 'written out, calm', testCase: present(ways.at(-1), 'a way') },
 ];
@@ -44,10 +44,10 @@ describe.each(cases)('$name', ({ testCase }) => {
 
   test('with other luck all is the same up to the event, and another run from there on', () => {
     for (const event of events) {
-      const other = withOtherLuck(testCase, event, 'other');
+      const other = reseededFrom(testCase, event, 'other');
       expect(digestUpTo(event, other)).toBe(digestUpTo(event, testCase));
       expect(digestOf(other)).not.toBe(view.outcome.digest);
-      expect(digestOf(other)).not.toBe(digestOf(withOtherLuck(testCase, event, 'another')));
+      expect(digestOf(other)).not.toBe(digestOf(reseededFrom(testCase, event, 'another')));
     }
   });
 
@@ -71,7 +71,7 @@ describe.each(cases)('$name', ({ testCase }) => {
 
   test('it is a Case that can be saved and read', () => {
     const [event = 1] = events;
-    const luck = withOtherLuck(testCase, event, 'other');
+    const luck = reseededFrom(testCase, event, 'other');
     for (const other of [
       luck,
       ...oneOfEach(availableFaults(view, event, raftSystem)).map(({ action }) =>
@@ -93,11 +93,7 @@ describe('what was expected of a Case', () => {
   const expecting: Case = { ...drawn, expect: { digest: '0'.repeat(16), checker: null, signature: null } };
 
   test('is expected no more of one that goes its own way', () => {
-    const others = [
-      withOtherLuck(expecting, 5, 'x'),
-      withFault(expecting, 5, { type: 'heal' }),
-      withoutStop(expecting),
-    ];
+    const others = [reseededFrom(expecting, 5, 'x'), withFault(expecting, 5, { type: 'heal' }), withoutStop(expecting)];
     expect(others.map((each) => each.expect)).toEqual([undefined, undefined, undefined]);
   });
 });

@@ -54,12 +54,12 @@ export class Interface extends EventEmitter {
       const line = this.rest + text.slice(start, end);
       this.rest = '';
       start = end + 1;
-      this.tell(line.endsWith('\r') ? line.slice(0, -1) : line);
+      this.emitLine(line.endsWith('\r') ? line.slice(0, -1) : line);
     }
     this.rest += text.slice(start);
   };
 
-  private tell(line: string): void {
+  private emitLine(line: string): void {
     const { answered } = this;
     this.answered = null;
     if (answered === null) this.emit('line', line);
@@ -67,7 +67,7 @@ export class Interface extends EventEmitter {
   }
 
   private readonly finish = (): void => {
-    if (this.rest !== '') this.tell(this.rest);
+    if (this.rest !== '') this.emitLine(this.rest);
     this.rest = '';
     this.close();
   };

@@ -54,10 +54,10 @@ function inherits(constructor: { readonly prototype: object }, above: { readonly
 }
 
 function deprecate(original: AnyFunction, message: string): AnyFunction {
-  let isTold = false;
+  let hasWarned = false;
   return function deprecated(this: unknown, ...given: unknown[]): unknown {
-    if (!isTold) host.print(2, `(node:1) DeprecationWarning: ${message}\n`);
-    isTold = true;
+    if (!hasWarned) host.print(2, `(node:1) DeprecationWarning: ${message}\n`);
+    hasWarned = true;
     return original.apply(this, given);
   };
 }

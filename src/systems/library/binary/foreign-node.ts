@@ -60,7 +60,7 @@ export class ForeignNode implements LibraryNode<Uint8Array> {
     this.number = connection.takeNumber();
     if (hasTicks)
       this.tick = () => {
-        this.tell(EVENT.tick);
+        this.sendEvent(EVENT.tick);
       };
     this.life = connection.channel.life;
     writeStart(this.begin(EVENT.start), host);
@@ -77,7 +77,7 @@ export class ForeignNode implements LibraryNode<Uint8Array> {
   }
 
   wake(): void {
-    this.tell(EVENT.wake);
+    this.sendEvent(EVENT.wake);
   }
 
   receive(from: NodeId, body: Uint8Array): void {
@@ -100,7 +100,7 @@ export class ForeignNode implements LibraryNode<Uint8Array> {
   }
 
   campaign(): void {
-    this.tell(EVENT.campaign);
+    this.sendEvent(EVENT.campaign);
   }
 
   transfer(to: NodeId): void {
@@ -134,7 +134,7 @@ export class ForeignNode implements LibraryNode<Uint8Array> {
     this.perform();
   }
 
-  private tell(event: number): void {
+  private sendEvent(event: number): void {
     this.begin(event);
     this.perform();
   }

@@ -20,7 +20,7 @@ import type {
   RaftLibrary,
   RecoveredDisk,
 } from '../library.ts';
-import { isSteady, luckOf } from './node-random.ts';
+import { isSteady, nodeRandom } from './node-random.ts';
 import { type Adopted, checkedMembers } from './member-history.ts';
 import { messageOf } from './message-of.ts';
 import { ContractError, type Proposals } from './proposals.ts';
@@ -94,7 +94,7 @@ export class HostedNode implements LibraryHost, HostedState {
     this.canCampaign = library.features?.includes('campaign') ?? false;
     this.disk = disk;
     const seed = context.drawSeed?.() ?? 0;
-    this.random = luckOf(seed, nodes.length);
+    this.random = nodeRandom(seed, nodes.length);
     this.seed = isSteady(seed) ? null : seed;
     this.callbacks = new Callbacks(
       this.seed !== null && library.features?.includes('late-callbacks') === true ? this.random : null,

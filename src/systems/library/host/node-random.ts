@@ -14,7 +14,7 @@ export function isSteady(seed: number): boolean {
  * later, so that nodes time out in their order. Each further one is the previous one plus the golden ratio, modulo 1.
  * So no node is always the first to time out, which some libraries need in order to elect a leader.
  */
-export function luckOf(seed: number, nodes: number): () => number {
+export function nodeRandom(seed: number, nodes: number): () => number {
   if (isSteady(seed)) {
     let next = (seed + 0.5) / nodes;
     return () => {

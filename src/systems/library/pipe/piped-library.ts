@@ -88,10 +88,10 @@ class PipedNode implements LibraryNode {
     this.node = node;
     if (hasTicks)
       this.tick = () => {
-        this.tell('tick');
+        this.sendEvent('tick');
       };
     const { id, voters, members, settings, disk, seed } = host;
-    this.tell('start', { id, voters, members, settings, disk, seed, random: host.random() });
+    this.sendEvent('start', { id, voters, members, settings, disk, seed, random: host.random() });
     this.life = program.life;
   }
 
@@ -100,35 +100,35 @@ class PipedNode implements LibraryNode {
   }
 
   wake(): void {
-    this.tell('wake');
+    this.sendEvent('wake');
   }
 
   receive(from: NodeId, body: unknown): void {
-    this.tell('receive', { from, body });
+    this.sendEvent('receive', { from, body });
   }
 
   propose(data: string): boolean {
-    return this.tell('propose', { data });
+    return this.sendEvent('propose', { data });
   }
 
   read(id: number): void {
-    this.tell('read', { id });
+    this.sendEvent('read', { id });
   }
 
   campaign(): void {
-    this.tell('campaign');
+    this.sendEvent('campaign');
   }
 
   transfer(to: NodeId): void {
-    this.tell('transfer', { to });
+    this.sendEvent('transfer', { to });
   }
 
   changeMembers(members: LibraryMembers): boolean {
-    return this.tell('changeMembers', { members });
+    return this.sendEvent('changeMembers', { members });
   }
 
   compact(snapshot: LibrarySnapshot): void {
-    this.tell('compact', { snapshot });
+    this.sendEvent('compact', { snapshot });
   }
 
   stop(): void {
@@ -136,7 +136,7 @@ class PipedNode implements LibraryNode {
   }
 
   /** Returns false if the library refused a proposal. */
-  private tell(event: string, details: object = {}): boolean {
+  private sendEvent(event: string, details: object = {}): boolean {
     try {
       return this.handle(event, details);
     } catch (error) {
@@ -165,7 +165,7 @@ class PipedNode implements LibraryNode {
         if (request.id === 0) host.write(request.records);
         else
           host.write(request.records, () => {
-            this.tell('stored', { id: request.id });
+            this.sendEvent('stored', { id: request.id });
           });
         return;
       case 'writeAndWait':

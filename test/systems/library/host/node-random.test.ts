@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { luckOf } from '../../../../src/systems/library/host/node-random.ts';
+import { nodeRandom } from '../../../../src/systems/library/host/node-random.ts';
 
 test('without randomness, nodes time out in their order first, and no node is always the first', () => {
-  const nodes = [0, 1, 2].map((seed) => luckOf(seed, 3));
+  const nodes = [0, 1, 2].map((seed) => nodeRandom(seed, 3));
   const rounds = Array.from({ length: 20 }, () => nodes.map((next) => next()));
   const [start = []] = rounds;
   expect(start).toEqual([...start].sort((one, other) => one - other));

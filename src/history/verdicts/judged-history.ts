@@ -22,7 +22,7 @@ export interface JudgeOptions extends Omit<WorkloadOptions, 'isLinearizable'> {
   readonly format: FormatName;
 }
 
-export interface Subject {
+export interface JudgedHistory {
   readonly recording: Recording;
   readonly keying: Keying;
   readonly options: JudgeOptions;
@@ -35,5 +35,5 @@ export interface HistoryModel {
   /** Whether the user can set the initial content of the store. */
   readonly hasInitial: boolean;
   /** `level` is one of the model's levels, or null if it has none. */
-  readonly judge: (subject: Subject, level: HistoryLevel | null) => Judged;
+  readonly judge: (subject: JudgedHistory, level: HistoryLevel | null) => Judged;
 }

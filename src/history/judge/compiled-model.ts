@@ -7,7 +7,7 @@
 /** Means that there is no state: either a step is impossible, or a guard has no such condition. */
 export const NONE = -1;
 
-export interface Machine {
+export interface CompiledModel {
   readonly initial: number;
   /** How many states occur in guards. These states have the lowest numbers, from 0 on. */
   readonly guardedStates: number;

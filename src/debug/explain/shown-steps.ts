@@ -3,15 +3,15 @@
  * are lost messages, which the search through the causes does not find.
  */
 import type { TracedEvent } from '../../kernel/trace.ts';
-import type { CauseSearch, Met } from './cause-search.ts';
+import type { CauseSearch, FoundCause } from './cause-search.ts';
 import type { CutWatch } from './cut-watch.ts';
 import type { Loss, TraceIndex } from './trace-index.ts';
 
 /** A step of the explanation, with the events that caused it. */
-export interface Told {
+export interface ShownStep {
   readonly traced: TracedEvent;
   /** The search result for this event, or null for a message that was not delivered. */
-  readonly met: Met | null;
+  readonly cause: FoundCause | null;
   /** The event number by which other steps refer to this one. Null if they cannot. */
   readonly key: number | null;
   readonly reasons: readonly number[];
@@ -19,13 +19,13 @@ export interface Told {
 
 /** Adds the lost messages as steps, together with their causes. */
 export function withLosses(
-  kept: readonly Met[],
+  kept: readonly FoundCause[],
   losses: readonly Loss[],
   index: TraceIndex,
   cuts: CutWatch,
   search: CauseSearch,
-): readonly Told[] {
-  const steps = new Map(kept.map((met) => [met.traced.event, met]));
+): readonly ShownStep[] {
+  const steps = new Map(kept.map((cause) => [cause.traced.event, cause]));
   for (const loss of losses) {
     const { traced, items } = whyLost(loss, index, cuts) ?? { traced: undefined, items: [] as const };
     if (traced === undefined) continue;
@@ -33,27 +33,27 @@ export function withLosses(
     steps.set(traced.event, { traced, items: [...known, ...items], distance });
   }
   const events = new Set(steps.keys());
-  const told: Told[] = [...steps.values()].map((met) => ({
-    traced: met.traced,
-    met,
-    key: met.traced.event,
-    reasons: search.reasonsOf(met, events),
+  const shown: ShownStep[] = [...steps.values()].map((cause) => ({
+    traced: cause.traced,
+    cause,
+    key: cause.traced.event,
+    reasons: search.reasonsOf(cause, events),
   }));
   for (const loss of losses) {
     const reasons = [loss.sentAt, whyLost(loss, index, cuts)?.traced.event ?? 0];
-    told.push({ traced: loss.traced, met: null, key: null, reasons });
+    shown.push({ traced: loss.traced, cause: null, key: null, reasons });
   }
   // A message that was lost between two events comes after the first of them.
-  return told.sort(
+  return shown.sort(
     (one, other) =>
       one.traced.timeUs - other.traced.timeUs ||
       one.traced.event - other.traced.event ||
-      Number(one.met === null) - Number(other.met === null),
+      Number(one.cause === null) - Number(other.cause === null),
   );
 }
 
 /** Returns the event that closed the link or crashed the receiver. */
-function whyLost(loss: Loss, index: TraceIndex, cuts: CutWatch): Pick<Met, 'traced' | 'items'> | undefined {
+function whyLost(loss: Loss, index: TraceIndex, cuts: CutWatch): Pick<FoundCause, 'traced' | 'items'> | undefined {
   const {
     node,
     reason,
@@ -68,13 +68,15 @@ function whyLost(loss: Loss, index: TraceIndex, cuts: CutWatch): Pick<Met, 'trac
 }
 
 /** Returns only some of the steps. They take over the causes of the steps between them. */
-export function onlySome(some: readonly Told[], search: CauseSearch): readonly Told[] {
+export function onlySome(some: readonly ShownStep[], search: CauseSearch): readonly ShownStep[] {
   const events = new Set(some.flatMap(({ key }) => key ?? []));
-  return some.map((told) => (told.met === null ? told : { ...told, reasons: search.reasonsOf(told.met, events) }));
+  return some.map((shown) =>
+    shown.cause === null ? shown : { ...shown, reasons: search.reasonsOf(shown.cause, events) },
+  );
 }
 
 /** Returns for each step the positions of the steps that caused it. */
-export function causesOf(told: readonly Told[]): readonly (readonly number[])[] {
-  const positions = new Map(told.flatMap(({ key }, i) => (key === null ? [] : [[key, i] as const])));
-  return told.map(({ reasons }) => reasons.flatMap((event) => positions.get(event) ?? []));
+export function causesOf(shown: readonly ShownStep[]): readonly (readonly number[])[] {
+  const positions = new Map(shown.flatMap(({ key }, i) => (key === null ? [] : [[key, i] as const])));
+  return shown.map(({ reasons }) => reasons.flatMap((event) => positions.get(event) ?? []));
 }

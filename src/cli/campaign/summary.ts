@@ -23,7 +23,7 @@ import { valueTexts } from '../options/value-texts.ts';
 import { type SavedCases, storedCases } from '../../campaign/engine/saved-cases.ts';
 
 /** Prints the result of a campaign, and passes it to reporters. */
-export function tellResult(
+export function printResult(
   summary: CampaignSummary,
   next: Advice,
   output: Output,
