@@ -1,5 +1,5 @@
 /**
- * A protocol of your own in one file. docs/own-protocol.md explains it step by step. Run it with
+ * A protocol of your own in one file. docs/guides/own-protocol.md explains it step by step. Run it with
  *
  *     whitewater campaign --system examples/counter.ts
  *

@@ -1,7 +1,7 @@
 // A plugin for esbuild that compiles loops over arrays and assertions to less bytecode.
 //
 // V8 inlines only a limited amount of bytecode into each function. A `for…of` loop takes much of it, because it must
-// close its iterator. So does an assertion with its values. docs/speed.md says what this plugin gains.
+// close its iterator. So does an assertion with its values. docs/evidence/speed.md says what this plugin gains.
 
 import { dirname, join, resolve } from 'node:path';
 import ts from 'typescript';

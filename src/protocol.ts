@@ -5,7 +5,7 @@
  * wants to send, write or answer. The world (`src/kernel`) executes the effects one by one. A node has no clock
  * except the times in its events, no random numbers and no I/O. Every system under test implements this
  * interface: Raft, the register in `src/systems/register`, or an adapter for an existing implementation.
- * `docs/own-protocol.md` builds an example.
+ * `docs/guides/own-protocol.md` builds an example.
  */
 import type { Sink } from './base/digest.ts';
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // A node for Maelstrom's workload broadcast, with a typical mistake: it sends each message only once, so a network
-// partition loses messages for ever. docs/maelstrom.md finds the mistake and corrects it.
+// partition loses messages for ever. docs/guides/maelstrom.md finds the mistake and corrects it.
 import { createInterface } from 'node:readline';
 
 let id = '';

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // A small Raft for Maelstrom's workload lin-kv, with a typical mistake: a node forgets for whom it has voted, so it can
-// vote for two candidates in a term. docs/maelstrom.md finds the mistake and corrects it.
+// vote for two candidates in a term. docs/guides/maelstrom.md finds the mistake and corrects it.
 import { existsSync, fsyncSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 

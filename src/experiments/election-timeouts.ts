@@ -13,7 +13,7 @@ import { ranksBelow, rankOf } from './two-samples.ts';
 
 /**
  * The simulated machines for all rows. The paper does not describe its machines well enough, so these values
- * were chosen by hand, as docs/experiments.md explains: the network and the disks so that few figures lie
+ * were chosen by hand, as docs/evidence/experiments.md explains: the network and the disks so that few figures lie
  * outside their intervals, the delay of timers by the row 150-150.
  */
 export const LOGCABIN = {

@@ -49,9 +49,9 @@ export async function loadSystem(source: SystemSource): Promise<System> {
 function howToUse(path: string): string | null {
   if (statSync(path).isDirectory()) return 'this is a folder; give the file in it, such as raft.js or libraft.so';
   if (/\.(c|cc|cpp|go|rs|zig)$/.test(path))
-    return 'this is source code; build a shared library from it, and give that (see docs/libraries-native.md)';
+    return 'this is source code; build a shared library from it, and give that (see docs/guides/libraries-native.md)';
   if (extname(path) === '' || /\.[cm]?[jt]sx?$/.test(path)) return null;
-  return `to test a program, use --system "${PIPE}${shown(path)}" (see docs/libraries-pipe.md)`;
+  return `to test a program, use --system "${PIPE}${shown(path)}" (see docs/guides/libraries-pipe.md)`;
 }
 
 async function importSystem(file: string, name: string): Promise<unknown> {
@@ -93,7 +93,7 @@ const PROGRAM_LOOP: LoopAdvice = {
     'All goroutines and callbacks of a node share one thread, so a loop that waits for another one must sleep: ' +
     'call time.Sleep in Go, ' +
     'or await a timer in JavaScript',
-  source: 'docs/maelstrom.md, messages about the node',
+  source: 'docs/guides/maelstrom.md, messages about the node',
 };
 
 /** `seconds` is the time after which code that does not return is ended. Undefined: the default. */

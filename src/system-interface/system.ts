@@ -2,7 +2,7 @@
  * The interface between a system under test and the rest of the program. A `System` contains the protocol and
  * everything that campaigns, checkers, shrinking and reports need to know about it. Define one with
  * `defineSystem`, or with `defineConsensusSystem` for a protocol that elects leaders and replicates a log.
- * docs/own-protocol.md builds a complete example.
+ * docs/guides/own-protocol.md builds a complete example.
  *
  * Most members are optional. Each of them says what happens if it is absent.
  */

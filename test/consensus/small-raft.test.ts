@@ -116,7 +116,7 @@ test('checkers that need more than the description are off, and say what they ne
 });
 
 test('the documentation lists the checkers that each part of a description is needed for', () => {
-  const rows = readFileSync('docs/own-consensus.md', 'utf8').matchAll(/^\| `(\w+)`[^|]*\| (.*) \|$/gm);
+  const rows = readFileSync('docs/guides/own-consensus.md', 'utf8').matchAll(/^\| `(\w+)`[^|]*\| (.*) \|$/gm);
   const whole = { ...smallContract, omits: [], showsReadIndexes: true };
   const parts = {
     votesGranted: 'votes',

@@ -1,4 +1,4 @@
-// Runs the scripts of the recipes in docs/ci.md in a shell, with fewer seeds.
+// Runs the scripts of the recipes in docs/guides/ci.md in a shell, with fewer seeds.
 
 import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { folder, root, timeless, whitewater } from '../cli/program.ts';
 
-const recipes = [...readFileSync(join(root, 'docs/ci.md'), 'utf8').matchAll(/```yaml\n([^]*?)```/g)].map(
+const recipes = [...readFileSync(join(root, 'docs/guides/ci.md'), 'utf8').matchAll(/```yaml\n([^]*?)```/g)].map(
   ([, text = '']): unknown => parse(text),
 );
 

@@ -71,42 +71,50 @@ function missing(output: readonly string[], quoted: readonly string[]): readonly
 function clone(): string {
   const place = folder();
   for (const name of ['examples', 'scenarios']) symlinkSync(join(root, name), join(place, name));
-  // docs/maelstrom.md says that the reader copies them.
+  // docs/guides/maelstrom.md says that the reader copies them.
   for (const name of ['broadcast.mjs', 'raft.mjs'])
     copyFileSync(join(root, 'examples/maelstrom', name), join(place, name));
   return place;
 }
 
-describe.each(['README.md', 'docs/own-protocol.md', 'docs/maelstrom.md'])('the examples in %s', (page) => {
-  const place = clone();
-  const examples = examplesOf(page);
+describe.each(['README.md', 'docs/guides/own-protocol.md', 'docs/guides/maelstrom.md'])(
+  'the examples in %s',
+  (page) => {
+    const place = clone();
+    const examples = examplesOf(page);
 
-  test('are there', () => {
-    expect(examples.length).toBeGreaterThan(1);
-  });
+    test('are there', () => {
+      expect(examples.length).toBeGreaterThan(1);
+    });
 
-  test.each(examples)('$command', ({ command, quoted }) => {
-    const output = outputOf(place, command);
-    expect(missing(output, quoted), output.join('\n')).toEqual([]);
-  });
-});
+    test.each(examples)('$command', ({ command, quoted }) => {
+      const output = outputOf(place, command);
+      expect(missing(output, quoted), output.join('\n')).toEqual([]);
+    });
+  },
+);
 
-test.each([...scriptsOf('docs/scenarios.md').entries()])('script %i in docs/scenarios.md passes', (_number, script) => {
-  const file = join(folder(), 'example.ts');
-  writeFileSync(file, script);
-  const { status, stdout, stderr } = spawnSync(process.execPath, [main, 'scenario', 'run', file], { encoding: 'utf8' });
-  expect(`${stdout}${stderr}`).toContain('PASSED');
-  expect(status).toBe(0);
-});
+test.each([...scriptsOf('docs/guides/scenarios.md').entries()])(
+  'script %i in docs/guides/scenarios.md passes',
+  (_number, script) => {
+    const file = join(folder(), 'example.ts');
+    writeFileSync(file, script);
+    const { status, stdout, stderr } = spawnSync(process.execPath, [main, 'scenario', 'run', file], {
+      encoding: 'utf8',
+    });
+    expect(`${stdout}${stderr}`).toContain('PASSED');
+    expect(status).toBe(0);
+  },
+);
 
-test('docs/own-protocol.md quotes examples/counter.ts', () => {
+test('docs/guides/own-protocol.md quotes examples/counter.ts', () => {
   const source = textOf('examples/counter.ts');
-  expect(scriptsOf('docs/own-protocol.md').filter((code) => !source.includes(code))).toEqual([]);
+  expect(scriptsOf('docs/guides/own-protocol.md').filter((code) => !source.includes(code))).toEqual([]);
 });
 
-test('docs/own-consensus.md quotes the small Raft', () => {
+test('docs/guides/own-consensus.md quotes the small Raft', () => {
   const source = ['small-raft.ts', 'small-raft-system.ts']
     .map((name) => readFileSync(join(root, 'test', 'support', name), 'utf8'))
     .join('');
-  expect(scriptsOf('docs/own-consensus.md').filter((code) => !source.includes(code))).toEqual([]);
+  expect(scriptsOf('docs/guides/own-consensus.md').filter((code) => !source.includes(code))).toEqual([]);
 });

@@ -22,8 +22,8 @@ function saved(name: string, content: string): string {
   return file;
 }
 
-describe('docs/histories.md', () => {
-  const section = /\n## Files that it reads\n([^]*?)\n### /.exec(page('histories.md'))?.[1] ?? '';
+describe('docs/guides/histories.md', () => {
+  const section = /\n## Files that it reads\n([^]*?)\n### /.exec(page('guides/histories.md'))?.[1] ?? '';
   const blocks = blocksOf(section);
 
   test('has an example of each kind of file', () => {
@@ -36,7 +36,7 @@ describe('docs/histories.md', () => {
     expect(histories[0]?.operations).toBeGreaterThan(0);
   });
 
-  const lock = /```js\n([^]*?)```/.exec(page('histories.md'))?.[1] ?? '';
+  const lock = /```js\n([^]*?)```/.exec(page('guides/histories.md'))?.[1] ?? '';
   const lines = (...events: readonly string[]): string => events.map((event) => `{${event}}\n`).join('');
   const acquired = (client: string, process: number, token: number): string =>
     lines(
@@ -65,7 +65,7 @@ describe('docs/histories.md', () => {
   });
 
   test('its history is a violation', async () => {
-    const history = saved('lock.edn', /```edn\n([^]*?)```/.exec(page('histories.md'))?.[1] ?? '');
+    const history = saved('lock.edn', /```edn\n([^]*?)```/.exec(page('guides/histories.md'))?.[1] ?? '');
     const { code, stdout } = await whitewater('check-history', history, '--model', saved('lock.mjs', lock));
     expect(code).toBe(1);
     expect(stdout).toMatch(/ann: acquire -> 1 [^]*bob: acquire -> 2 /);
@@ -89,8 +89,8 @@ describe('docs/histories.md', () => {
   });
 });
 
-test('docs/transactions.md quotes the report of its example', async () => {
-  const text = page('transactions.md');
+test('docs/reference/transactions.md quotes the report of its example', async () => {
+  const text = page('reference/transactions.md');
   const file = saved('example.edn', /```edn\n([^]*?)```/.exec(text)?.[1] ?? '');
   const { code, stdout } = await whitewater('check-history', file);
   expect(code).toBe(1);

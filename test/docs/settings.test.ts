@@ -1,4 +1,5 @@
-// docs/settings.md lists every value that `--set` takes, with its range and its default, as they are in the code.
+// docs/reference/settings.md lists every value that `--set` takes, with its range and its default, as they are in the
+// code.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -7,7 +8,7 @@ import { planValues } from '../../src/run/plans/plan-values.ts';
 import { defaultSettings, settingRanges } from '../../src/consensus/log/settings.ts';
 
 /** The cells of each row whose first cell is a name. */
-const rows = readFileSync(new URL('../../docs/settings.md', import.meta.url), 'utf8')
+const rows = readFileSync(new URL('../../docs/reference/settings.md', import.meta.url), 'utf8')
   .split('\n')
   .filter((line) => line.startsWith('| `'))
   .map((line) =>

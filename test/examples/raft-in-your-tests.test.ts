@@ -31,8 +31,8 @@ describe('the same property of a Raft that forgets its votes', () => {
   });
 });
 
-test('the code in docs/testing.md is that of the example', () => {
-  const [docs, example] = ['docs/testing.md', 'examples/raft-in-your-tests.test.ts'].map((file) =>
+test('the code in docs/guides/testing.md is that of the example', () => {
+  const [docs, example] = ['docs/guides/testing.md', 'examples/raft-in-your-tests.test.ts'].map((file) =>
     readFileSync(file, 'utf8'),
   );
   const [, code = ''] = /```ts\n(.*?)```/s.exec(docs ?? '') ?? [];

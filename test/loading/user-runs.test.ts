@@ -39,7 +39,7 @@ test('an endless loop in a program for Maelstrom is reported with advice for suc
   expect(runMaelstrom(system, { workload: 'echo', seed: 1, nodes: 1 }).violations).toMatchObject([
     {
       message: expect.stringMatching(/its code did not return.*must sleep: call time\.Sleep/) as string,
-      source: 'docs/maelstrom.md, messages about the node',
+      source: 'docs/guides/maelstrom.md, messages about the node',
     },
   ]);
 });

@@ -33,7 +33,7 @@ describe('a key', () => {
   });
 });
 
-test('docs/reports.md has them all', () => {
-  const docs = readFileSync('docs/reports.md', 'utf8');
+test('docs/guides/reports.md has them all', () => {
+  const docs = readFileSync('docs/guides/reports.md', 'utf8');
   for (const { label, text } of SHORTCUTS) expect(docs).toContain(`| ${label} | ${text} |`);
 });

@@ -1,6 +1,6 @@
 /**
- * Judges a small history straight from the definition of each level (docs/levels.md): tries every order of the
- * operations, with any of the open ones among them. It shares nothing with what it is compared to but the models'
+ * Judges a small history straight from the definition of each level (docs/reference/levels.md): tries every order of
+ * the operations, with any of the open ones among them. It shares nothing with what it is compared to but the models'
  * `step`, and is for histories of eight operations or so.
  */
 import { at, present, unreachable } from '../../src/base/assert.ts';

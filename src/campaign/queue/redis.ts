@@ -147,7 +147,10 @@ const ADVICE: readonly (readonly [pattern: RegExp, advice: string])[] = [
     /NOAUTH|WRONGPASS/,
     'it requires a valid user name and password; add them to the address: redis://user:password@host',
   ],
-  [/NOPERM|ACL failure/, 'this user may not run a command that is needed; docs/distributed.md has the permissions'],
+  [
+    /NOPERM|ACL failure/,
+    'this user may not run a command that is needed; docs/guides/distributed.md has the permissions',
+  ],
   [/READONLY/, 'it is a read-only replica; use the address of the primary'],
   [
     /CROSSSLOT|MOVED|CLUSTERDOWN/,

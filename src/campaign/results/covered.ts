@@ -10,7 +10,10 @@ export class Covered {
     this.system = system;
   }
 
-  /** The `Watcher` for the run. As a field, it would keep the whole run in memory after its end (`docs/speed.md`). */
+  /**
+   * The `Watcher` for the run. As a field, it would keep the whole run in memory after its end
+   * (`docs/evidence/speed.md`).
+   */
   get watch(): (moment: Moment, inspection: Inspection) => Observer {
     return (moment, inspection) => {
       this.begun = this.system.cover?.(moment, inspection);

@@ -1,5 +1,5 @@
 /**
- * The SQL schema of a store. Users can query it, so `docs/store.md` describes it and must match it. A change
+ * The SQL schema of a store. Users can query it, so `docs/reference/store.md` describes it and must match it. A change
  * needs a new version number, and a step that converts databases of the previous version.
  */
 

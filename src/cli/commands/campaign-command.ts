@@ -44,7 +44,7 @@ const defining = {
   'guided': {
     type: 'boolean',
     default: false,
-    describe: 'Vary the plans that led to new situations, instead of drawing every plan anew (docs/guidance.md)',
+    describe: 'Vary the plans that led to new situations, instead of drawing every plan anew (docs/guides/guidance.md)',
   },
   ...seedOptions,
   ...stopAtOption,
@@ -117,7 +117,8 @@ export const campaignOptions = {
   'on-violation': {
     type: 'string',
     requiresArg: true,
-    describe: 'Run this command for each new kind of violation; WHITEWATER_* variables describe it (docs/store.md)',
+    describe:
+      'Run this command for each new kind of violation; WHITEWATER_* variables describe it (docs/reference/store.md)',
   },
   ...reporterOptions,
   ...commonOptions,

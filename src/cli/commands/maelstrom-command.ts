@@ -77,7 +77,7 @@ const own = {
     requiresArg: true,
     coerce: optional(levelsOf),
     defaultDescription: 'strict-serializable',
-    describe: 'Levels that transactions must comply with, separated by commas (docs/transactions.md)',
+    describe: 'Levels that transactions must comply with, separated by commas (docs/reference/transactions.md)',
   },
   'availability': {
     requiresArg: true,

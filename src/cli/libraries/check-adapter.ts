@@ -19,7 +19,7 @@ export async function checkAdapter(given: string | undefined, output: Output): P
   if (!isLibrary(system)) {
     throw usageError(
       `--system ${given}: ${printable(system.name)} has no adapter to check: ` +
-        `check-adapter is for Raft libraries that are connected with \`raftLibrary\` (docs/libraries.md)`,
+        `check-adapter is for Raft libraries that are connected with \`raftLibrary\` (docs/guides/libraries.md)`,
     );
   }
   const replay = ({ seed, profile }: NonNullable<AdapterCheck['seen']>): string =>

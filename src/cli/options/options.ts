@@ -42,7 +42,11 @@ export const jobsOption = {
 /** The options that decide which run a seed stands for. */
 export const seedOptions = {
   break: { type: 'string', requiresArg: true, describe: 'Use this mutant: the system with one rule broken on purpose' },
-  profile: { type: 'string', requiresArg: true, describe: 'Profile that plans are drawn from (docs/profiles.md)' },
+  profile: {
+    type: 'string',
+    requiresArg: true,
+    describe: 'Profile that plans are drawn from (docs/reference/profiles.md)',
+  },
   nodes: {
     requiresArg: true,
     coerce: wholeNumber('--nodes', 1, 15),
@@ -51,7 +55,7 @@ export const seedOptions = {
   set: {
     requiresArg: true,
     coerce: eachOf(textOf),
-    describe: 'Fix a setting: preVote=true, network.lossPpm=0, or FILE.json (docs/settings.md)',
+    describe: 'Fix a setting: preVote=true, network.lossPpm=0, or FILE.json (docs/reference/settings.md)',
   },
 } as const satisfies Record<string, Options>;
 

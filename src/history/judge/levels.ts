@@ -1,5 +1,5 @@
 /**
- * Defines the constraints of each consistency level on the order of operations. docs/levels.md defines the
+ * Defines the constraints of each consistency level on the order of operations. docs/reference/levels.md defines the
  * levels, shows their differences and names their sources. The model decides whether an order is valid, and
  * `search.ts` finds the order.
  */

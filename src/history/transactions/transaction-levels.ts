@@ -1,6 +1,6 @@
 /**
  * Isolation levels of transactions. They are defined by the cycles and anomalies that they forbid, which have
- * the same names as in Elle. docs/transactions.md explains them.
+ * the same names as in Elle. docs/reference/transactions.md explains them.
  */
 export const TRANSACTION_LEVELS = [
   'read-uncommitted',

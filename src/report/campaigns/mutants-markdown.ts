@@ -1,5 +1,5 @@
 /**
- * The result of `mutants` as a Markdown document. Each run of the command writes it, and `docs/mutants.md` is
+ * The result of `mutants` as a Markdown document. Each run of the command writes it, and `docs/evidence/mutants.md` is
  * one.
  */
 import type {

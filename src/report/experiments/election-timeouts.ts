@@ -47,7 +47,7 @@ function conditionsOf(result: ElectionTimeoutsResult): readonly string[] {
     `${nodes} nodes. The leader sends a heartbeat to all other nodes, and crashes at a random moment of the heartbeat interval, which is half of the shortest election timeout. ${
       shortLogs
     } of the ${nodes - 1} other nodes lack its last entry, so they can't win. Each trial measures the time from the crash until another node has the votes of a majority.`,
-    `All rows use the same simulated network and disks, which were adjusted by hand to come close to the paper (docs/experiments.md): ${msText(oneWayUs[0] / 1000)} to ${msText(oneWayUs[1] / 1000)} ms from node to node, ${msText(
+    `All rows use the same simulated network and disks, which were adjusted by hand to come close to the paper (docs/evidence/experiments.md): ${msText(oneWayUs[0] / 1000)} to ${msText(oneWayUs[1] / 1000)} ms from node to node, ${msText(
       sync.minUs / 1000,
     )} to ${msText(slowestUs / 1000)} ms for a disk sync (${sync.tailPpm / 10_000} % take longer), and timers that are up to ${msText(
       timerLateUs / 1000,

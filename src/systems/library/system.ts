@@ -1,4 +1,4 @@
-/** Makes a system under test from a Raft library. docs/libraries.md shows how. */
+/** Makes a system under test from a Raft library. docs/guides/libraries.md shows how. */
 import { defineConsensusSystem } from '../../consensus/define.ts';
 import { checkPlan, parseCommand, parseOperation, parseSettings } from '../../consensus/plans/parse.ts';
 import { raftSimplifications, renamedPlan, simplerCommands, withoutNode } from '../../consensus/plans/simpler.ts';

@@ -1,6 +1,6 @@
 /**
- * Makes a system under test from a program that speaks the protocol of Maelstrom. docs/maelstrom.md shows how to use
- * it.
+ * Makes a system under test from a program that speaks the protocol of Maelstrom. docs/guides/maelstrom.md shows how to
+ * use it.
  */
 import type { Plan } from '../../kernel/plan.ts';
 import type { Point } from '../../kernel/triggers.ts';

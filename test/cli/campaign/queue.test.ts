@@ -23,7 +23,7 @@ describe.runIf(hasRedis)('with a Redis', () => {
     redis = await startRedis();
   });
 
-  /** The permissions of docs/distributed.md, with changes. */
+  /** The permissions of docs/guides/distributed.md, with changes. */
   async function allow(user: string, ...changes: readonly string[]): Promise<string> {
     await redis.client.acl(
       'SETUSER',
@@ -42,7 +42,7 @@ describe.runIf(hasRedis)('with a Redis', () => {
 
   test('a worker runs the seeds of a campaign, and ends on SIGTERM', async () => {
     const url = await allow('documented');
-    // The entry point of a container, as docs/distributed.md has it.
+    // The entry point of a container, as docs/guides/distributed.md has it.
     const child = spawn(process.execPath, ['bin/whitewater.js', 'worker', '--queue', url, '--jobs', '1'], {
       cwd: root,
     });

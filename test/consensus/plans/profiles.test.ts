@@ -9,7 +9,7 @@ import { drawCase } from '../../../src/run/plans/swarm.ts';
 import { raftProfiles } from '../../../src/consensus/plans/profiles.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 
-const page = readFileSync(new URL('../../../docs/profiles.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../docs/reference/profiles.md', import.meta.url), 'utf8');
 /** The kind of fault that each triggered action is of; a request, a restart and a lag have no kind. */
 const KINDS: { readonly [action: string]: string } = {
   crash: 'crash',
@@ -27,7 +27,7 @@ const KINDS: { readonly [action: string]: string } = {
 const BEYOND = ['lyingSync', 'loseDisk', 'silentCorruption'];
 
 describe.each(raftProfiles)('the profile $name', (profile) => {
-  test('is told of in docs/profiles.md', () => {
+  test('is told of in docs/reference/profiles.md', () => {
     expect(page).toContain(`\`${profile.name}\``);
     expect(profile.description).toMatch(/^[A-Z].*\.$/);
   });

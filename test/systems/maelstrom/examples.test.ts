@@ -1,4 +1,4 @@
-// The examples of docs/maelstrom.md. test/docs/examples.long.test.ts runs its commands.
+// The examples of docs/guides/maelstrom.md. test/docs/examples.long.test.ts runs its commands.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { written } from '../../support/javascript-program.ts';
@@ -7,7 +7,7 @@ import { runMaelstrom, systemOf } from '../../support/maelstrom.ts';
 const textOf = (file: string): string => readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');
 
 const [resending = '', remembering = ''] = Array.from(
-  textOf('docs/maelstrom.md').matchAll(/```js\n([^]*?)```/g),
+  textOf('docs/guides/maelstrom.md').matchAll(/```js\n([^]*?)```/g),
   ([, code = '']) => code,
 );
 

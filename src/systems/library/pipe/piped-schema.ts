@@ -1,6 +1,6 @@
 /**
- * The answers of a program that describes its nodes in JSON, one line for each event. docs/libraries-pipe.md explains
- * them. Unknown members are refused, because they are usually misspelt.
+ * The answers of a program that describes its nodes in JSON, one line for each event. docs/guides/libraries-pipe.md
+ * explains them. Unknown members are refused, because they are usually misspelt.
  */
 import { z } from 'zod';
 import { MESSAGE_TYPES } from '../library.ts';

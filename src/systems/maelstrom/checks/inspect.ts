@@ -23,7 +23,7 @@ import { WORKLOADS } from '../workloads/workloads.ts';
 
 const CHECKERS = {
   protocol: { class: 'outcome', source: 'https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md' },
-  answers: { class: 'outcome', source: 'docs/maelstrom.md, how the test works' },
+  answers: { class: 'outcome', source: 'docs/guides/maelstrom.md, how the test works' },
   history: { class: 'client', source: 'https://github.com/jepsen-io/maelstrom/blob/main/doc/workloads.md' },
 } as const satisfies Record<string, { readonly class: CheckerClass; readonly source: string }>;
 type CheckerId = keyof typeof CHECKERS;

@@ -94,7 +94,7 @@ describe('the list of mutants', () => {
   });
 
   test('is complete in the published table', () => {
-    const page = readFileSync(new URL('../../../../docs/mutants.md', import.meta.url), 'utf8');
+    const page = readFileSync(new URL('../../../../docs/evidence/mutants.md', import.meta.url), 'utf8');
     const missing = [...raftMutants, ...(raftSystem.controls ?? []), ...raftLeftOut].filter(
       ({ id }) => !page.includes(`\`${id}\`:`),
     );
