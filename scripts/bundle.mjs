@@ -6,7 +6,6 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { withConstants } from './constants.mjs';
-import { smallBytecode } from './small-bytecode.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const chunks = join(root, 'dist/chunks');
@@ -27,8 +26,6 @@ const entries = [
   'systems/register/system',
 ];
 const included = ['chalk', 'yargs', 'zod'];
-/** These modules and their imports are the code that runs for each event. */
-const frequent = ['run/run', 'systems/raft/system'];
 
 export async function bundleProgram() {
   const { dependencies, peerDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
@@ -54,10 +51,6 @@ export async function bundleBenchmark(name) {
 }
 
 async function bundle(options) {
-  const plugin = smallBytecode(
-    frequent.map((entry) => join(root, `src/${entry}.ts`)),
-    join(root, 'config/tsconfig.base.json'),
-  );
   const { metafile, outputFiles } = await build({
     absWorkingDir: root,
     bundle: true,
@@ -67,7 +60,6 @@ async function bundle(options) {
     metafile: true,
     write: false,
     logLevel: 'warning',
-    plugins: [plugin],
     ...options,
   });
   for (const [path, text] of withConstants(outputFiles)) {

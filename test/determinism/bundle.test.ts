@@ -1,11 +1,9 @@
-// The build rewrites its bundles (scripts/constants.mjs, scripts/small-bytecode.mjs). That must not change what the
-// program does.
+// The build rewrites its bundles (scripts/constants.mjs). That must not change what the program does.
 
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { build, type Plugin } from 'esbuild';
+import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type * as Package from '../../src/index.ts';
 import { run } from '../../src/run/run.ts';
@@ -14,7 +12,6 @@ import { raftSystem } from '../../src/systems/raft/system.ts';
 
 interface Script {
   readonly withConstants: (files: readonly { path: string; text: string }[]) => ReadonlyMap<string, string>;
-  readonly smallBytecode: (entries: readonly string[], config: string) => Plugin;
 }
 
 const imported = <Module>(path: string) => import(new URL(`../../${path}`, import.meta.url).href) as Promise<Module>;
@@ -50,25 +47,6 @@ test('only names of our own code that never change become constants', async () =
   const constants = [...[...bundles.values()].join('\n').matchAll(/^const (\w+)/gm)].map(([, name]) => name);
   expect(constants).toEqual(['twice', 'raise', 'STEP', 'more']);
   expect(execFileSync(process.execPath, [main], { encoding: 'utf8', env: {} })).toBe('2 2 set\n');
-});
-
-test('loops and assertions behave as before when their bytecode is made small', async () => {
-  const { smallBytecode } = await imported<Script>('scripts/small-bytecode.mjs');
-  const entry = resolve('test/support/rewritten-code.ts');
-  const bundle = async (...plugins: Plugin[]) => {
-    const { outputFiles } = await build({ entryPoints: [entry], bundle: true, format: 'esm', write: false, plugins });
-    const input = outputFiles.map(({ text }) => text).join('');
-    return {
-      input,
-      output: execFileSync(process.execPath, ['--input-type=module'], { input, encoding: 'utf8', env: {} }),
-    };
-  };
-  const [plain, small] = [await bundle(), await bundle(smallBytecode([entry], resolve('config/tsconfig.base.json')))];
-  for (const text of ['index$', 'assert(false']) {
-    expect([text, plain.input.includes(text), small.input.includes(text)]).toEqual([text, false, true]);
-  }
-  expect(plain.output.split('\n').length).toBeGreaterThan(10);
-  expect(small.output).toBe(plain.output);
 });
 
 test('the rewritten bundles and the source give the same outcome in every profile', async () => {
