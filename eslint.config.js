@@ -99,7 +99,7 @@ const noDefaultExport = {
 };
 
 export default tseslint.config(
-  { ignores: ['dist/', 'dist-bench/', 'coverage/', 'reports/', '**/node_modules/', 'test/compat/released/'] },
+  { ignores: ['dist/', 'dist-bench/', 'coverage/', 'reports/', '**/node_modules/', 'test/compat/released*/'] },
   js.configs.recommended,
   ...tseslint.configs.strictTypeChecked,
   {
