@@ -15,7 +15,9 @@ export default defineConfig({
     include: ['test/**/*.test.ts'],
     exclude: [...configDefaults.exclude, 'test/slow/**', 'test/**/*.long.test.ts'],
     setupFiles: ['test/setup.ts'],
+    // These limits only end a test that hangs. A busy machine must not reach them.
     testTimeout: 300_000,
+    hookTimeout: 300_000,
     // All test files of a worker process share its modules. Loading them anew for each file takes longer than most
     // tests.
     isolate: false,

@@ -20,7 +20,7 @@ if (path === null) {
   process.stdout.write('page: no Chromium here; name one with CHROMIUM=\n');
 } else {
   const folder = mkdtempSync(join(tmpdir(), 'whitewater-page-'));
-  const browser = await launchChromium(path);
+  const browser = await launchChromium();
   process.stdout.write(`the page of a run (six nodes, Chromium ${browser.version()}, 1280 by 800)\n`);
   for (const events of SIZES) await measure(browser, folder, events);
   await browser.close();

@@ -6,21 +6,21 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { folder, whitewater } from '../cli/program.ts';
-import { findChromium, launchChromium, watchFor } from '../support/chromium.ts';
+import { launchChromium, watchFor } from '../support/chromium.ts';
 import { wasmModule } from '../support/wasm-module.ts';
+import { has } from '../support/tools.ts';
 
-const chromium = findChromium();
-const suite = chromium === null ? describe.skip : describe;
+const hasChromium = has('chromium');
 const SYSTEM = 'examples/libraries/javascript/raft.js';
 
 let browser: Browser;
 
 beforeAll(async () => {
-  if (chromium !== null) browser = await launchChromium(chromium);
+  if (hasChromium) browser = await launchChromium();
 });
 
 afterAll(async () => {
-  if (chromium !== null) await browser.close();
+  if (hasChromium) await browser.close();
 });
 
 /** Writes the page of a run, changes its text with `edit`, and opens it. */
@@ -40,7 +40,7 @@ async function limitationOf(page: Page): Promise<string | null> {
   return page.textContent('aside .side:last-child');
 }
 
-suite(`the page of a user's own system${chromium === null ? ' (skipped: there is no Chromium)' : ''}`, () => {
+describe.runIf(hasChromium)("the page of a user's own system", () => {
   test('shows nodes and logs, and continues the run with other random decisions and with a fault', async () => {
     const { page, complaints, digest } = await open(SYSTEM);
     expect(await page.textContent('.digest code')).toBe(digest);

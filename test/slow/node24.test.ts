@@ -11,9 +11,9 @@ function script(...args: readonly string[]): { readonly code: number | null; rea
   return { code: status, said: `${stdout}${stderr}`.trim() };
 }
 
-test('under Node 24 every seed runs as its golden digest says', (context) => {
+test('under Node 24 every seed runs as its golden digest says', () => {
   const installed = script('scripts/node24.mjs');
-  if (installed.code !== 0) context.skip(`Node 24 can't be had here: ${installed.said}`);
+  expect(installed.code, installed.said).toBe(0);
   expect(script('scripts/node24.mjs', '--version').said).toMatch(/^v24\./);
   const { code, said } = script(
     'scripts/node24.mjs',

@@ -6,14 +6,15 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { ended, folder, start, timeless, whitewater } from '../cli/program.ts';
 import { killed } from '../support/killing.ts';
-import { hasRedis, startRedis, stopRedis } from '../support/redis.ts';
+import { startRedis, stopRedis } from '../support/redis.ts';
+import { has } from '../support/tools.ts';
 
 const ROUNDS = 50;
 const ARGS = ['campaign', '--nodes', '3', '--seeds', '400'];
 
 afterAll(stopRedis);
 
-if (!hasRedis) process.stderr.write('redis-server is missing: the tests of distributed campaigns are skipped\n');
+const hasRedis = has('redis-server');
 
 describe.runIf(hasRedis)('a campaign over a queue', async () => {
   const { campaign } = await whitewater(...ARGS, '--json', '--out', folder());

@@ -1,6 +1,6 @@
 /** The system's Chromium, for what runs in a browser. $CHROMIUM names another one. */
 import { existsSync } from 'node:fs';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 
 const PLACES = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome', '/snap/bin/chromium'];
 
@@ -10,7 +10,10 @@ export function findChromium(): string | null {
   return (named === undefined || named === '' ? PLACES : [named]).find((path) => existsSync(path)) ?? null;
 }
 
-export async function launchChromium(executablePath: string): Promise<Browser> {
+export async function launchChromium(): Promise<Browser> {
+  const executablePath = findChromium();
+  if (executablePath === null) throw new Error('There is no Chromium. Install it, or name it in $CHROMIUM.');
+  const { chromium } = await import('playwright-core');
   // A sandbox inside a container run by root is refused.
   const args = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
   return chromium.launch({ executablePath, args });

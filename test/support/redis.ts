@@ -1,14 +1,11 @@
 // Starts Redis servers for tests, on free ports of the loopback interface. They keep their data over a restart.
 
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 import { folder } from '../cli/program.ts';
-
-/** Tests that need it are skipped where it is missing; continuous integration installs it. */
-export const hasRedis = spawnSync('redis-server', ['--version']).status === 0;
 
 export interface RedisServer {
   readonly url: string;

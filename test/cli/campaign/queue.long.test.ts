@@ -5,8 +5,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { packAnswer } from '../../../src/campaign/queue/wire.ts';
 import { killed } from '../../support/killing.ts';
-import { hasRedis, type RedisServer, startRedis, stopRedis, until } from '../../support/redis.ts';
+import { type RedisServer, startRedis, stopRedis, until } from '../../support/redis.ts';
 import { ended, folder, start, timeless, whitewater } from '../program.ts';
+import { has } from '../../support/tools.ts';
 
 /** Each of these takes seconds on a machine that has nothing else to do. */
 vi.setConfig({ testTimeout: 300_000 });
@@ -30,7 +31,7 @@ async function seedsStored(out: string): Promise<number> {
 
 afterAll(stopRedis);
 
-if (!hasRedis) process.stderr.write('redis-server is missing: the tests of distributed campaigns are skipped\n');
+const hasRedis = has('redis-server');
 
 describe.runIf(hasRedis)('a campaign over a queue', async () => {
   const plain = await whitewater(...ARGS, '--out', folder());

@@ -3,12 +3,13 @@
 
 import { spawn } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { hasRedis, type RedisServer, startRedis, stopRedis, until } from '../../support/redis.ts';
+import { type RedisServer, startRedis, stopRedis, until } from '../../support/redis.ts';
 import { type Ended, ended, folder, root, whitewater } from '../program.ts';
+import { has } from '../../support/tools.ts';
 
 afterAll(stopRedis);
 
-if (!hasRedis) process.stderr.write('redis-server is missing: the tests of distributed campaigns are skipped\n');
+const hasRedis = has('redis-server');
 
 const CAMPAIGN = ['campaign', '--nodes', '3', '--seeds', '12', '--json'];
 

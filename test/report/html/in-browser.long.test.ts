@@ -8,10 +8,11 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { campaignPage } from '../../../src/report/html/campaign-page.ts';
 import { hostile, record } from '../../support/campaign-record.ts';
-import { findChromium, launchChromium, watchFor } from '../../support/chromium.ts';
+import { launchChromium, watchFor } from '../../support/chromium.ts';
 import { expectCopies, withoutClipboard } from '../../support/copying.ts';
+import { has } from '../../support/tools.ts';
 
-const chromium = findChromium();
+const hasChromium = has('chromium');
 const SCREENSHOTS = 'reports/screenshots';
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-pages-'));
 const LINKS = new Map([
@@ -23,11 +24,11 @@ let browser: Browser;
 
 beforeAll(async () => {
   mkdirSync(SCREENSHOTS, { recursive: true });
-  if (chromium !== null) browser = await launchChromium(chromium);
+  if (hasChromium) browser = await launchChromium();
 });
 
 afterAll(async () => {
-  if (chromium !== null) await browser.close();
+  if (hasChromium) await browser.close();
   rmSync(folder, { recursive: true });
 });
 
@@ -50,9 +51,7 @@ async function open(
   return { page, complaints };
 }
 
-const suite = chromium === null ? describe.skip : describe;
-
-suite('the page of a campaign in a browser (needs Chromium)', () => {
+describe.runIf(hasChromium)('the page of a campaign in a browser', () => {
   for (const scheme of ['light', 'dark'] as const) {
     test(`loads without a complaint in the reader's ${scheme}`, async () => {
       const { page, complaints } = await open(campaignPage(record(), LINKS, null), { scheme });

@@ -9,6 +9,7 @@ import { junitXml } from '../../../src/report/machine/junit.ts';
 import { corpusTests } from '../../../src/report/machine/replay-tests.ts';
 import type { TestReport, TestResult } from '../../../src/report/machine/test-report.ts';
 import { HOSTILE, hostile, record } from '../../support/campaign-record.ts';
+import { has } from '../../support/tools.ts';
 
 const PLAIN: TestResult = {
   group: 'g',
@@ -30,7 +31,7 @@ function report(...tests: readonly Partial<TestResult>[]): TestReport {
   };
 }
 
-const python = spawnSync('python3', ['-c', 'import xml.etree.ElementTree']).status === 0;
+const hasPython = has('python3');
 
 /** Checks the shape that Jenkins' schema for JUnit asks for, and prints what is in it. */
 const READ = `
@@ -86,42 +87,36 @@ describe('JUnit XML', () => {
     expect(junitXml(report(wild, { ...wild, status: 'passed' }))).not.toMatch(/^\s*::/m);
   });
 
-  test.skipIf(!python)(
-    "is read by a parser as the text that it was, in the shape of Jenkins' schema (needs python3)",
-    () => {
-      const cases = parsed(
-        junitXml(
-          report(
-            wild,
-            { ...wild, status: 'unknown' },
-            { ...wild, status: 'skipped' },
-            { ...wild, status: 'passed', message: '' },
-          ),
+  test.runIf(hasPython)("is read by a parser as the text that it was, in the shape of Jenkins' schema", () => {
+    const cases = parsed(
+      junitXml(
+        report(
+          wild,
+          { ...wild, status: 'unknown' },
+          { ...wild, status: 'skipped' },
+          { ...wild, status: 'passed', message: '' },
         ),
-      );
-      expect(cases.map(([, children]) => children.map(([tag]) => tag))).toEqual([
-        ['failure'],
-        ['error'],
-        ['skipped', 'system-out'],
-        ['system-out'],
-      ]);
-      const [name, [[, message, text] = []] = []] = cases[0] ?? [];
-      // Line ends within an attribute are read as written, since they were written as references.
-      expect(name).toBe(fit(HOSTILE));
-      expect(message).toBe(name);
-      expect(text).toBe([HOSTILE, HOSTILE, `replay: ${HOSTILE}`].map(shown).join('\n'));
-    },
-  );
+      ),
+    );
+    expect(cases.map(([, children]) => children.map(([tag]) => tag))).toEqual([
+      ['failure'],
+      ['error'],
+      ['skipped', 'system-out'],
+      ['system-out'],
+    ]);
+    const [name, [[, message, text] = []] = []] = cases[0] ?? [];
+    // Line ends within an attribute are read as written, since they were written as references.
+    expect(name).toBe(fit(HOSTILE));
+    expect(message).toBe(name);
+    expect(text).toBe([HOSTILE, HOSTILE, `replay: ${HOSTILE}`].map(shown).join('\n'));
+  });
 
-  test.skipIf(!python)(
-    'of a campaign has a test for each signature, with the command that replays it (needs python3)',
-    () => {
-      const cases = parsed(junitXml(campaignTests(record().summary)));
-      expect(cases.map(([name]) => name)).toEqual(['leader-completeness/gone[commit]', 'seeds that passed']);
-      expect(cases[0]?.[1][0]?.[2]).toContain('replay: whitewater replay out/a.json');
-      expect(parsed(junitXml(campaignTests(hostile(record()).summary)))).toHaveLength(2);
-    },
-  );
+  test.runIf(hasPython)('of a campaign has a test for each signature, with the command that replays it', () => {
+    const cases = parsed(junitXml(campaignTests(record().summary)));
+    expect(cases.map(([name]) => name)).toEqual(['leader-completeness/gone[commit]', 'seeds that passed']);
+    expect(cases[0]?.[1][0]?.[2]).toContain('replay: whitewater replay out/a.json');
+    expect(parsed(junitXml(campaignTests(hostile(record()).summary)))).toHaveLength(2);
+  });
 });
 
 describe('annotations of GitHub', () => {

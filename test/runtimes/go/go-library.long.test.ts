@@ -1,33 +1,32 @@
 // Libraries in Go that have goroutines and timers of their own, as users of the command line see them.
 
-import { spawnSync } from 'node:child_process';
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { folder, root, spawned, whitewater } from '../../cli/program.ts';
-import { findChromium, launchChromium } from '../../support/chromium.ts';
+import { launchChromium } from '../../support/chromium.ts';
+import { builtIn } from '../../support/go-build.ts';
+import { has } from '../../support/tools.ts';
 
-const chromium = findChromium();
-
-/** Builds the library, and returns the path of the module, or null if this machine lacks Go. */
-function built(mistake = 'none'): string | null {
+/** Builds the library, and returns the path of the module. */
+function built(mistake = 'none'): string {
   const source = folder();
   copyFileSync(join(import.meta.dirname, 'fixtures', 'ticking.go'), join(source, 'main.go'));
   writeFileSync(
     join(source, 'go.mod'),
     `module ticking\n\ngo 1.21\n\nrequire whitewater v0.0.0\n\nreplace whitewater => ${join(root, 'sdk/go')}\n`,
   );
-  const words = ['build', '-ldflags', `-X 'main.mistake=${mistake}'`, '-o', 'ticking.wasm', '.'];
-  const { status } = spawnSync('go', words, { cwd: source, env: { ...process.env, GOOS: 'js', GOARCH: 'wasm' } });
-  return status === 0 ? join(source, 'ticking.wasm') : null;
+  return builtIn(source, '-ldflags', `-X 'main.mistake=${mistake}'`);
 }
 
-const intact = built();
-if (intact === null) console.warn('There is no Go compiler, so the tests that build libraries are skipped.');
+describe.runIf(has('go'))('with the Go compiler,', () => {
+  let intact: string;
+  beforeAll(() => {
+    intact = built();
+  });
 
-describe.runIf(intact !== null)('with the Go compiler,', () => {
   test('the timers of a library run on virtual time, and its runs are deterministic', async () => {
-    const { replay } = await whitewater('replay', '--system', intact ?? '', '--seed', '0', '--verify', '--json');
+    const { replay } = await whitewater('replay', '--system', intact, '--seed', '0', '--verify', '--json');
     expect(replay).toMatchObject({
       system: 'ticking',
       deterministic: true,
@@ -36,10 +35,10 @@ describe.runIf(intact !== null)('with the Go compiler,', () => {
     expect(replay.events).toBeGreaterThan(100);
   });
 
-  test.runIf(chromium !== null)('the page of a run continues it with the code of the library', async () => {
+  test.runIf(has('chromium'))('the page of a run continues it with the code of the library', async () => {
     const file = join(folder(), 'run.html');
-    await whitewater('replay', '--seed', '3', '--system', intact ?? '', '--html', file, '--json');
-    const browser = await launchChromium(chromium ?? '');
+    await whitewater('replay', '--seed', '3', '--system', intact, '--html', file, '--json');
+    const browser = await launchChromium();
     const page = await browser.newPage();
     await page.goto(`file://${file}`);
     await page.waitForSelector('.app');
@@ -52,7 +51,7 @@ describe.runIf(intact !== null)('with the Go compiler,', () => {
     ['panics', 'its program ended with exit code 2: panic: out of ideas'],
     ['exits', 'its program ended with exit code 7: no more work'],
   ])('a library that %s has a violation that names the event', async (mistake, reason) => {
-    const { code, replay } = await spawned('replay', '--system', built(mistake) ?? '', '--seed', '0', '--json');
+    const { code, replay } = await spawned('replay', '--system', built(mistake), '--seed', '0', '--json');
     expect({ code, ...replay.violation }).toMatchObject({
       code: 1,
       signature: 'no-exception/node-threw[LibraryFailure]',
@@ -61,7 +60,7 @@ describe.runIf(intact !== null)('with the Go compiler,', () => {
   });
 
   test('a program that is no library is refused', async () => {
-    const { code, stderr } = await whitewater('replay', '--system', built('never serves') ?? '', '--seed', '0');
+    const { code, stderr } = await whitewater('replay', '--system', built('never serves'), '--seed', '0');
     expect(code).toBe(2);
     expect(stderr).toContain(
       "the library can't be used: its program ended with exit code 0: does its function main call whitewater.Serve?",

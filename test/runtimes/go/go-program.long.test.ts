@@ -1,31 +1,32 @@
 // Go programs that were built from fixtures/ with the Go compiler, on a virtual machine.
 
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { goProgram, loadGoProgram } from '../../../src/runtimes/go/go-program.ts';
 import { type Program, ProgramError } from '../../../src/runtimes/program.ts';
 import { folder } from '../../support/folder.ts';
+import { builtIn } from '../../support/go-build.ts';
+import { build, has } from '../../support/tools.ts';
 import { completed, runFor, TestMachine } from '../virtual-machine.ts';
 
-/** Builds a program, and returns the path of the module, or null if this machine lacks Go. */
-function built(name: string, target: Readonly<Record<string, string>> = { GOOS: 'js', GOARCH: 'wasm' }): string | null {
-  const file = join(folder(), `${name}.wasm`);
-  const environment = { ...process.env, ...target };
-  const { status } = spawnSync('go', ['build', '-o', file, join(import.meta.dirname, 'fixtures', `${name}.go`)], {
-    env: environment,
-  });
-  return status === 0 ? file : null;
-}
+const fixtures = join(import.meta.dirname, 'fixtures');
 
-const everythingFile = built('everything');
-if (everythingFile === null) console.warn('There is no Go compiler, so the tests that build programs are skipped.');
+/** Builds a program, and returns the bytes of the module. */
+function built(name: string) {
+  return readFileSync(builtIn(fixtures, `${name}.go`));
+}
 
 const encoder = new TextEncoder();
 
-describe.runIf(everythingFile !== null)('with the Go compiler,', () => {
-  const everything = loadGoProgram(readFileSync(everythingFile ?? ''));
+describe.runIf(has('go'))('with the Go compiler,', () => {
+  let bytes: ReturnType<typeof built>;
+  let everything: Program;
+  beforeAll(() => {
+    bytes = built('everything');
+    everything = loadGoProgram(bytes);
+  });
   const run = (part: string, seed = 1) =>
     completed(everything, new TestMachine({ seed, args: [part, 'more'], environment: { COLOR: 'red' } }));
 
@@ -62,7 +63,7 @@ describe.runIf(everythingFile !== null)('with the Go compiler,', () => {
   });
 
   test('a process that uses the memory of earlier ones does the same as in new memory', () => {
-    const program = loadGoProgram(readFileSync(everythingFile ?? ''));
+    const program = loadGoProgram(bytes);
     const outputs = ['randomness', 'files', 'panic', 'sleepers', 'randomness', 'exit', 'randomness'].map((part) => {
       const machine = new TestMachine({ args: [part] });
       const process = program.start(machine);
@@ -75,7 +76,7 @@ describe.runIf(everythingFile !== null)('with the Go compiler,', () => {
   });
 
   test('the stack of a goroutine moves only if it needs more than 8 KiB', () => {
-    const unchanged = goProgram(new WebAssembly.Module(readFileSync(everythingFile ?? '')));
+    const unchanged = goProgram(new WebAssembly.Module(bytes));
     expect(completed(unchanged, new TestMachine({ args: ['stack'] })).output).toContain('4 true');
     expect(run('stack').output).toBe('0 false\n4 false\n64 true\n');
   });
@@ -90,10 +91,10 @@ describe.runIf(everythingFile !== null)('with the Go compiler,', () => {
   });
 
   test.each([
-    ['changed', everything],
-    ['not changed', goProgram(new WebAssembly.Module(readFileSync(everythingFile ?? '')))],
+    ['changed', () => everything],
+    ['not changed', () => goProgram(new WebAssembly.Module(bytes))],
   ])('files can be written, synced, renamed, listed and removed by a module that was %s', (_, program) => {
-    expect(completed(program, new TestMachine({ args: ['files'] }))).toEqual({
+    expect(completed(program(), new TestMachine({ args: ['files'] }))).toEqual({
       exitCode: 0,
       errors: '',
       output: [
@@ -109,8 +110,9 @@ describe.runIf(everythingFile !== null)('with the Go compiler,', () => {
   test.runIf(process.platform === 'linux')(
     'random operations on files have the same results as on this machine',
     () => {
-      const native = built('filework', {}) ?? '';
-      const program = loadGoProgram(readFileSync(built('filework') ?? ''));
+      const native = join(folder(), 'filework');
+      build('go', ['build', '-o', native, 'filework.go'], { cwd: fixtures });
+      const program = loadGoProgram(built('filework'));
       for (let seed = 1; seed <= 10; seed++) {
         const { output } = completed(program, new TestMachine({ args: ['/', String(seed)] }));
         expect(output, `seed ${seed}`).toBe(execFileSync(native, [folder(), String(seed)], { encoding: 'utf8' }));
@@ -175,7 +177,7 @@ describe.runIf(everythingFile !== null)('with the Go compiler,', () => {
 
   test('a node answers each line in a goroutine of its own', () => {
     const machine = new TestMachine();
-    const process = loadGoProgram(readFileSync(built('answering') ?? '')).start(machine);
+    const process = loadGoProgram(built('answering')).start(machine);
     const ask = (body: object) => process.read(encoder.encode(`${JSON.stringify({ src: 'c1', dest: 'n1', body })}\n`));
     ask({ type: 'init', msg_id: 1, node_id: 'n1', node_ids: ['n1', 'n2'] });
     ask({ type: 'slow', msg_id: 2, message: 50 });
@@ -200,7 +202,7 @@ describe.runIf(everythingFile !== null)('with the Go compiler,', () => {
 
   test('a machine can answer while the program writes', () => {
     const machine = new TestMachine();
-    const process = loadGoProgram(readFileSync(built('answering') ?? '')).start(machine);
+    const process = loadGoProgram(built('answering')).start(machine);
     let answers = 0;
     machine.print = () => {
       if (++answers < 10) process.read(encoder.encode(`{"src":"c1","body":{"type":"echo","msg_id":${answers + 1}}}\n`));
@@ -210,7 +212,7 @@ describe.runIf(everythingFile !== null)('with the Go compiler,', () => {
   });
 
   test('a program waits for input at any depth, also in a module that was not changed', () => {
-    const file = readFileSync(built('stacks') ?? '');
+    const file = built('stacks');
     const outputs = [loadGoProgram(file), goProgram(new WebAssembly.Module(file))].map((program) =>
       outputOfStacks(program),
     );

@@ -1,20 +1,17 @@
 // Shared libraries that fail, as users of the command line see them. The libraries are built from
 // fixtures/waiting-node.c.
 
-import { execFileSync, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { caseNames, folder, root, spawned } from '../../cli/program.ts';
-
-const hasCompiler = spawnSync('cc', ['--version']).status === 0;
-if (!hasCompiler) console.warn('There is no C compiler (cc), so the tests that build libraries are skipped.');
+import { build, has } from '../../support/tools.ts';
 
 /** Builds a library from C code, and returns its path. */
 function built(source: string, ...options: readonly string[]): string {
   const file = join(folder(), 'library.so');
   const headers = join(root, 'sdk/c');
-  execFileSync('cc', ['-shared', '-fPIC', '-I', headers, ...options, '-o', file, '-x', 'c', '-'], { input: source });
+  build('cc', ['-shared', '-fPIC', '-I', headers, ...options, '-o', file, '-x', 'c', '-'], { input: source });
   return file;
 }
 
@@ -36,7 +33,7 @@ test('a file that is missing or no library is refused', async () => {
   expect(refused.stderr).toContain(`--system ${text}: the library can't be used: `);
 });
 
-describe.runIf(hasCompiler)('with a C compiler (cc),', () => {
+describe.runIf(has('cc'))('with a C compiler (cc),', () => {
   test.each([
     ['without the function', 'int other(void) { return 0; }', 'it does not export the function whitewater_call'],
     [

@@ -1,14 +1,12 @@
 // WebAssembly modules that were built from fixtures/waiting-node.c with clang, as users of the command line see them.
 
-import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { caseNames, folder, root, spawned } from '../../cli/program.ts';
+import { build, has } from '../../support/tools.ts';
 
-/**
- * Builds a module from C code, and returns its path, or null if this machine lacks the compiler or WASI's C library.
- */
-function built(source: string, ...options: readonly string[]): string | null {
+/** Builds a module from C code, and returns its path. */
+function built(source: string, ...options: readonly string[]): string {
   const file = join(folder(), 'library.wasm');
   const words = [
     '--target=wasm32-wasi',
@@ -22,22 +20,16 @@ function built(source: string, ...options: readonly string[]): string | null {
     'c',
     '-',
   ];
-  return spawnSync('clang', words, { input: source }).status === 0 ? file : null;
+  build('clang', words, { input: source });
+  return file;
 }
 
 /** In clusters of five nodes, the first node makes this mistake: C code, in which `host` is its host. */
 function mistaken(mistake: string): string {
-  return built(`#include "${join(root, 'test/runtimes/shared-library/waiting-node.c')}"`, `-DMISTAKE=${mistake}`) ?? '';
+  return built(`#include "${join(root, 'test/runtimes/shared-library/waiting-node.c')}"`, `-DMISTAKE=${mistake}`);
 }
 
-const hasCompiler = built('#include <stdlib.h>\nvoid unused(void) { abort(); }') !== null;
-if (!hasCompiler)
-  console.warn(
-    'There is no clang for WASI (clang lld wasi-libc libclang-rt-dev-wasm32), ' +
-      'so the tests that build modules are skipped.',
-  );
-
-describe.runIf(hasCompiler)('with clang for WASI,', () => {
+describe.runIf(has('clang for WASI'))('with clang for WASI,', () => {
   test.each([
     [
       'aborts',
@@ -91,11 +83,9 @@ describe.runIf(hasCompiler)('with clang for WASI,', () => {
   test('a module gives the same run as the shared library', async () => {
     const source = `#include "${join(root, 'test/runtimes/shared-library/waiting-node.c')}"`;
     const shared = join(folder(), 'library.so');
-    execFileSync(
-      'clang',
-      ['-shared', '-fPIC', '-DMISTAKE=(void)0', '-I', join(root, 'sdk/c'), '-o', shared, '-x', 'c', '-'],
-      { input: source },
-    );
+    build('clang', ['-shared', '-fPIC', '-DMISTAKE=(void)0', '-I', join(root, 'sdk/c'), '-o', shared, '-x', 'c', '-'], {
+      input: source,
+    });
     const digest = async (file: string) =>
       (await spawned('replay', '--system', file, '--seed', '0', '--json')).replay.digest;
     expect(await digest(mistaken('(void)0'))).toBe(await digest(shared));

@@ -3,12 +3,13 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { WORKLOAD_NAMES } from '../../../src/systems/maelstrom/workloads/workload-names.ts';
-import { builtIn, hasGo } from '../../support/go-build.ts';
+import { builtIn } from '../../support/go-build.ts';
 import { runMaelstrom, systemOf } from '../../support/maelstrom.ts';
+import { has } from '../../support/tools.ts';
 
 const PROGRAMS = [...WORKLOAD_NAMES.map((name) => [name, name] as const), ['broadcast-gossip', 'broadcast'] as const];
 
-test.runIf(hasGo).each(PROGRAMS)(
+test.runIf(has('go')).each(PROGRAMS)(
   '%s passes with partitions, and the same seed gives the same run',
   async (program, workload) => {
     const system = await systemOf(builtIn(join(import.meta.dirname, 'nodes', 'go', program)));

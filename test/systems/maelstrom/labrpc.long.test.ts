@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { folder } from '../../support/folder.ts';
-import { builtIn, hasGo } from '../../support/go-build.ts';
+import { builtIn } from '../../support/go-build.ts';
 import { runMaelstrom, systemOf } from '../../support/maelstrom.ts';
+import { has } from '../../support/tools.ts';
 
 const example = fileURLToPath(new URL('../../../examples/maelstrom/labrpc', import.meta.url));
 
@@ -17,7 +18,7 @@ function built(raft: string): string {
   return builtIn(place);
 }
 
-test.runIf(hasGo)(
+test.runIf(has('go'))(
   'the Raft that compares only the terms of logs loses writes, and the corrected one does not',
   async () => {
     const source = readFileSync(join(example, 'raft1', 'raft.go'), 'utf8');

@@ -1,15 +1,13 @@
 // Programs behind pipes, as users of the command line see them.
 
-import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { whitewater } from '../../../cli/program.ts';
+import { has } from '../../../support/tools.ts';
 
 /** A seed with few events, because each of them goes through the pipe. */
 const SHORT_SEED = '8';
 
-const hasPython = spawnSync('python3', ['--version']).status === 0;
-
-test.runIf(hasPython)('the Python example passes, and its runs are deterministic', async () => {
+test.runIf(has('python3'))('the Python example passes, and its runs are deterministic', async () => {
   const { code, replay } = await whitewater(
     'replay',
     '--system',
