@@ -45,7 +45,7 @@ export async function expectSameCampaign({ args, result }: Results['campaigns'][
   expect(code).toBe(0);
 }
 
-/** Runs a recorded command. `$HERE` is the released folder, `$STORE` a copy of its store, and `$OUT` an empty folder. */
+/** Runs a command. `$HERE` is the released folder, `$STORE` a copy of its store, and `$OUT` an empty folder. */
 export async function recorded(args: Arguments): ReturnType<typeof whitewater> {
   const places = { $HERE: () => here, $STORE: copyOfStore, $OUT: folder, $LIBRARY: sharedLibrary };
   const filled = (word: string): string =>
