@@ -9,7 +9,7 @@ import { CampaignFold, type SeedResult } from '../src/campaign/results/fold.ts';
 import { runBatch } from '../src/campaign/workers/batch.ts';
 import { settingsOf, subjectOf } from '../src/campaign/engine/prepare.ts';
 import type { CampaignRequest } from '../src/campaign/engine/request.ts';
-import { storedSummary } from '../src/cli/campaign/summary.ts';
+import { storedSummary } from '../src/campaign/engine/records/summary.ts';
 import { Store } from '../src/campaign/store/store.ts';
 
 const SEEDS = 3000;

@@ -17,7 +17,7 @@ const entries = [
   'cli/main',
   'cli/program',
   'campaign/workers/worker',
-  'cli/histories/history-worker',
+  'loading/histories/history-worker',
   'campaign/workers/process-worker',
   'runtimes/process/watchdog',
   'systems/library/virtual-time/virtual-time',

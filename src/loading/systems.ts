@@ -12,7 +12,7 @@ import type { SystemSource } from '../campaign/workers/batch.ts';
 import { usageError } from '../io/exit.ts';
 import { isScript, MAELSTROM, PIPE, refuseMissing } from '../io/input-files.ts';
 import { shown } from '../io/invocation.ts';
-import { untrapped } from './trap.ts';
+import { untrapped } from '../io/trap.ts';
 import { importModuleOfUser, member } from './user-module.ts';
 import { expectUserCode, type LoopAdvice } from './user-runs.ts';
 import { expectCrashes } from '../campaign/workers/workers.ts';

@@ -10,6 +10,7 @@ const NOT_OF_USER: readonly string[] = [
   'node:',
   packageUrl('dist/cli/').href,
   packageUrl('dist/campaign/').href,
+  packageUrl('dist/loading/').href,
   packageUrl('dist/chunks/').href,
 ];
 

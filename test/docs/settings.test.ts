@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { planParts } from '../../src/cli/options/value-texts.ts';
+import { planParts } from '../../src/loading/value-texts.ts';
 import { planValues } from '../../src/run/plans/plan-values.ts';
 import { defaultSettings, settingRanges } from '../../src/consensus/log/settings.ts';
 

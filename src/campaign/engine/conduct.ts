@@ -10,12 +10,12 @@ import type { Output } from '../../cli/terminal/output.ts';
 import type { CampaignStatus, CampaignWriter } from '../store/campaign-writer.ts';
 import type { StoredSettings } from '../store/settings.ts';
 import { knownSystems } from '../../loading/systems.ts';
-import { nextCommands } from '../../cli/campaign/advice.ts';
-import { leaveRecord } from './leave-record.ts';
+import { nextCommands } from './records/advice.ts';
+import { leaveRecord } from './records/leave-record.ts';
 import { environmentOf, runCommand } from '../../cli/campaign/on-violation.ts';
 import type { CampaignRequest, CampaignSubject } from './request.ts';
 import { type Begun, RunningCampaign } from './running-campaign.ts';
-import { exitCodeOf, summaryOf } from '../../cli/campaign/summary.ts';
+import { exitCodeOf, summaryOf } from './records/summary.ts';
 
 /** Everything that is needed to run a campaign. */
 export interface Prepared {

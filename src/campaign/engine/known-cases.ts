@@ -5,11 +5,11 @@
 import { printable } from '../../base/printable.ts';
 import { run } from '../../run/run.ts';
 import type { System } from '../../system-interface/system.ts';
-import { casesIn, readCase, type ReadCase } from '../../io/case-files.ts';
+import { casesIn, readCase, type ReadCase } from '../../loading/case-files.ts';
 import { kindOfPath } from '../../io/input-files.ts';
 import { shown } from '../../io/invocation.ts';
 import type { Output } from '../../cli/terminal/output.ts';
-import { trapped } from '../../loading/trap.ts';
+import { trapped } from '../../io/trap.ts';
 import { runUserCode } from '../../loading/user-code.ts';
 import type { CampaignSubject, KnownBugs } from './request.ts';
 

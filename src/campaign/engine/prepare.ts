@@ -17,11 +17,11 @@ import type { Store } from '../store/store.ts';
 import type { CampaignRow } from '../store/stored-campaign.ts';
 import { subjectName } from './subject-name.ts';
 import { knownSystems, loadSystem, systemSource } from '../../loading/systems.ts';
-import { trapped } from '../../loading/trap.ts';
+import { trapped } from '../../io/trap.ts';
 import { runUserCode } from '../../loading/user-code.ts';
 import { keptRequest } from './kept-request.ts';
 import { knownBugs } from './known-cases.ts';
-import { checkFolder } from './leave-record.ts';
+import { checkFolder } from './records/leave-record.ts';
 import { type CampaignRequest, type CampaignSubject, DEFAULT_SHRINK_ATTEMPTS } from './request.ts';
 
 /** Loads the system of a request, without the known bugs. */
@@ -56,7 +56,7 @@ export async function newSubject(request: CampaignRequest, output: Output): Prom
   const { mutant, nodes, fixed, fixedBy = new Map(), guided, known } = request;
   checkMutant(system, mutant);
   if (fixed !== undefined) {
-    const { checkValues } = await import('../../cli/options/fixed-values.ts');
+    const { checkValues } = await import('../../loading/fixed-values.ts');
     runUserCode(userCode, () => {
       checkValues(system, profile, swarmOptions(mutant, nodes, fixed), fixedBy);
     });

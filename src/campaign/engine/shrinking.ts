@@ -12,7 +12,7 @@ import { scenarioSource } from '../../report/source/scenario-source.ts';
 import type { Case } from '../../run/cases/case-type.ts';
 import { findTarget, type ViolatingRun } from '../../run/target.ts';
 import { EndlessLoop } from '../../run/time-limit.ts';
-import { saveCase, shrunkName } from '../../io/case-files.ts';
+import { saveCase, shrunkName } from '../../loading/case-files.ts';
 import { CASES, type CasesTask, type CaseTrial } from '../workers/case-trials.ts';
 import { shown } from '../../io/invocation.ts';
 import type { Output } from '../../cli/terminal/output.ts';
@@ -22,7 +22,7 @@ import { type Shrinking, shrinkingOf } from '../workers/shrink-on-pool.ts';
 import { shrunkResult } from './shrunk-result.ts';
 import type { CampaignWriter } from '../store/campaign-writer.ts';
 import type { StoredCampaign, StoredShrunk } from '../store/stored-campaign.ts';
-import { trapped } from '../../loading/trap.ts';
+import { trapped } from '../../io/trap.ts';
 import { runUserCode } from '../../loading/user-code.ts';
 import { type CampaignRequest, type CampaignSubject, DEFAULT_SHRINK_ATTEMPTS } from './request.ts';
 

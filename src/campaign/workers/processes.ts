@@ -6,7 +6,6 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { packagePath } from '../../io/package-files.ts';
 import type { Workers } from './task.ts';
 
-/** The bundler moves this module to a folder next to `cli`. */
 const WORKER = packagePath('dist/campaign/workers/process-worker.js');
 
 export interface ProcessTask {

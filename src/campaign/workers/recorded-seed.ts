@@ -4,7 +4,7 @@
  */
 import { recordRun } from '../../report/recording/record-run.ts';
 import type { RecordSeed } from './batch.ts';
-import { packedRun } from '../../cli/runs/page-writer.ts';
+import { packedRun } from '../../loading/pages/page-writer.ts';
 
 export const recordSeed: RecordSeed = (testCase, system) => {
   const view = recordRun(testCase, system);

@@ -11,7 +11,7 @@ import { BatchSize } from './batch-size.ts';
 import { type CasesTask, type CaseTrial, firstShown } from './case-trials.ts';
 import type { WorkerPool } from './pool.ts';
 import type { ProgressState } from '../../cli/terminal/progress.ts';
-import { trapped } from '../../loading/trap.ts';
+import { trapped } from '../../io/trap.ts';
 
 /**
  * The target duration of a batch. It is short, because many proposals are accepted, and the remaining

@@ -3,7 +3,7 @@
  * one kind, which says which function of `worker.ts` executes them, and how to split a task if a worker
  * fails.
  */
-import { trapped } from '../../loading/trap.ts';
+import { trapped } from '../../io/trap.ts';
 
 export interface TaskKind<Task, Result> {
   /** The name of the function in `worker.ts`. */

@@ -5,7 +5,6 @@
 import type { Piscina } from 'piscina';
 import { packagePath } from '../../io/package-files.ts';
 
-/** The bundler moves this module to a folder next to `cli`. */
 const WORKER = packagePath('dist/campaign/workers/worker.js');
 /**
  * The size of the young generation of the garbage collector. A run keeps most of its memory until it ends,

@@ -13,10 +13,10 @@ import type { CampaignRow } from '../../campaign/store/stored-campaign.ts';
 import { knownSystems } from '../../loading/systems.ts';
 import { conduct, type Prepared, type PreparedInStore } from '../../campaign/engine/conduct.ts';
 import { requestOf } from '../../campaign/engine/kept-request.ts';
-import { checkFolder } from '../../campaign/engine/leave-record.ts';
+import { checkFolder } from '../../campaign/engine/records/leave-record.ts';
 import { newSubject, settingsOf, subjectOf, whatChanged } from '../../campaign/engine/prepare.ts';
 import type { CampaignRequest, Place } from '../../campaign/engine/request.ts';
-import { printResult } from './summary.ts';
+import { printResult } from '../../campaign/engine/records/summary.ts';
 
 export async function campaign(request: CampaignRequest, output: Output): Promise<ExitCode> {
   const subject = await newSubject(request, output);

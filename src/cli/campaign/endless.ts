@@ -15,9 +15,9 @@ import { Store } from '../../campaign/store/store.ts';
 import { conduct, type Finished } from '../../campaign/engine/conduct.ts';
 import { newSubject } from '../../campaign/engine/prepare.ts';
 import type { CampaignRequest } from '../../campaign/engine/request.ts';
-import { Rounds } from './rounds.ts';
+import { Rounds } from '../../campaign/engine/rounds.ts';
 import { listed } from './stored.ts';
-import { printResult } from './summary.ts';
+import { printResult } from '../../campaign/engine/records/summary.ts';
 
 /** The campaign stops after this many different signatures, because the system needs fixes first. */
 const MOST_KNOWN = 500;

@@ -12,13 +12,13 @@ import type { StoredSettings } from '../../campaign/store/settings.ts';
 import { Store } from '../../campaign/store/store.ts';
 import type { CampaignRow, StoredCampaign, StoredShrunk } from '../../campaign/store/stored-campaign.ts';
 import { makeFolder } from '../../io/whole-file.ts';
-import { afterFindings } from './advice.ts';
+import { afterFindings } from '../../campaign/engine/records/advice.ts';
 import { requestOf } from '../../campaign/engine/kept-request.ts';
-import { leaveRecord } from '../../campaign/engine/leave-record.ts';
-import { findParts, type Part } from './parts.ts';
-import { type SavedCases, storedCases } from '../../campaign/engine/saved-cases.ts';
+import { leaveRecord } from '../../campaign/engine/records/leave-record.ts';
+import { findParts, type Part } from '../../campaign/engine/stored/parts.ts';
+import { type SavedCases, storedCases } from '../../campaign/engine/records/saved-cases.ts';
 import { MOST_SHRUNK } from '../../campaign/engine/shrinking.ts';
-import { exitCodeOf, storedSummary, printResult } from './summary.ts';
+import { exitCodeOf, storedSummary, printResult } from '../../campaign/engine/records/summary.ts';
 
 /**
  * `given` contains folders with a store, or single campaigns in them (`DIR#ID`). The merged campaign is stored

@@ -15,11 +15,11 @@ import { DEFAULT_OUT } from '../options/options.ts';
 import type { Output } from '../terminal/output.ts';
 import { Store } from '../../campaign/store/store.ts';
 import type { CampaignRow } from '../../campaign/store/stored-campaign.ts';
-import { afterFindings } from './advice.ts';
+import { afterFindings } from '../../campaign/engine/records/advice.ts';
 import { requestOf } from '../../campaign/engine/kept-request.ts';
-import { campaignName, findCampaign } from './references.ts';
-import { storedSummary, printResult } from './summary.ts';
-import { differences } from './what-ran.ts';
+import { campaignName, findCampaign } from '../../campaign/engine/stored/references.ts';
+import { storedSummary, printResult } from '../../campaign/engine/records/summary.ts';
+import { differences } from '../../campaign/engine/stored/what-ran.ts';
 
 export function list(out: string, output: Output): ExitCode {
   const campaigns = new Store(out, 'read').rows().map(listed);

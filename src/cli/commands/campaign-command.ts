@@ -166,7 +166,7 @@ async function fixedOf({
   nodes,
 }: CampaignArguments): Promise<Pick<CampaignRequest, 'fixed' | 'fixedBy' | 'nodes'>> {
   if (set === undefined) return { nodes };
-  const { readValues } = await import('../options/fixed-values.ts');
+  const { readValues } = await import('../../loading/fixed-values.ts');
   return readValues(set, nodes);
 }
 

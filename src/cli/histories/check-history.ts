@@ -7,8 +7,8 @@ import { printable } from '../../base/printable.ts';
 import { packageUrl } from '../../io/package-files.ts';
 import { historyText } from '../../report/history-text.ts';
 import { CliError, EXIT, type ExitCode } from '../../io/exit.ts';
-import { historyFileAt, sizeOf } from './history-files.ts';
-import { type FileOutcome, type FileRequest, judgeFile } from './judge-file.ts';
+import { historyFileAt, sizeOf } from '../../loading/histories/history-files.ts';
+import { type FileOutcome, type FileRequest, judgeFile } from '../../loading/histories/judge-file.ts';
 import { textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
 
@@ -75,8 +75,7 @@ function tooLarge(file: string, limit: number): FileOutcome {
 }
 
 async function judgedInThread(request: FileRequest, limit: number): Promise<FileOutcome> {
-  // The bundler moves this module to a folder next to `cli`.
-  const worker = new Worker(packageUrl('dist/cli/histories/history-worker.js'), {
+  const worker = new Worker(packageUrl('dist/loading/histories/history-worker.js'), {
     resourceLimits: { maxOldGenerationSizeMb: Math.floor(limit / MEGABYTE), maxYoungGenerationSizeMb: YOUNG_MB },
   });
   worker.postMessage(request);

@@ -10,7 +10,7 @@ import { commandLine } from '../../io/invocation.ts';
 import { textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
 import { loadSystem, systemSource } from '../../loading/systems.ts';
-import { trapped } from '../../loading/trap.ts';
+import { trapped } from '../../io/trap.ts';
 import { runUserCode } from '../../loading/user-code.ts';
 
 export async function checkAdapter(given: string | undefined, output: Output): Promise<ExitCode> {

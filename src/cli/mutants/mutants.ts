@@ -21,12 +21,12 @@ import { programVersion } from '../../run/version.ts';
 import type { Control, Mutant, Profile, System } from '../../system-interface/system.ts';
 import { type SystemSource } from '../../campaign/workers/batch.ts';
 import { EXIT, type ExitCode, usageError } from '../../io/exit.ts';
-import { hunt, type Hunted, type HuntRequest, seedsOf } from './hunt.ts';
+import { hunt, type Hunted, type HuntRequest, seedsOf } from '../../campaign/engine/mutants/hunt.ts';
 import { commandLine, flag, shown } from '../../io/invocation.ts';
 import { tableWidth, textWidth } from '../terminal/look.ts';
 import { profileOf, unknownName } from '../options/options.ts';
 import type { Output } from '../terminal/output.ts';
-import { keyOf, type SearchEnd, type SearchTask } from './search-log.ts';
+import { keyOf, type SearchEnd, type SearchTask } from '../../campaign/engine/mutants/search-log.ts';
 import { loadSystem, systemSource } from '../../loading/systems.ts';
 import { tryWrite } from '../../io/whole-file.ts';
 

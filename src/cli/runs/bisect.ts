@@ -30,7 +30,7 @@ import { tableWidth, textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
 import type { ProgressState } from '../terminal/progress.ts';
 import { loadSubject } from './subject.ts';
-import { trapped } from '../../loading/trap.ts';
+import { trapped } from '../../io/trap.ts';
 import { runUserCode } from '../../loading/user-code.ts';
 import { tryWrite } from '../../io/whole-file.ts';
 

@@ -7,11 +7,11 @@ import { corpusTests } from '../../report/machine/replay-tests.ts';
 import { compare, type CorpusEntry, type CorpusResult } from '../../run/replay-result.ts';
 import { run } from '../../run/run.ts';
 import type { System } from '../../system-interface/system.ts';
-import { casesIn, readCase, type ReadCase } from '../../io/case-files.ts';
+import { casesIn, readCase, type ReadCase } from '../../loading/case-files.ts';
 import { EXIT, type ExitCode } from '../../io/exit.ts';
 import { commandLine, shown } from '../../io/invocation.ts';
 import type { Output } from '../terminal/output.ts';
-import { trapped } from '../../loading/trap.ts';
+import { trapped } from '../../io/trap.ts';
 
 /** Reads all cases before it runs the first one, so that an invalid file is reported at once. */
 export function replayCorpus(folder: string, systems: readonly System[], output: Output): ExitCode {

@@ -24,7 +24,7 @@ import { commandLine, shown } from '../../io/invocation.ts';
 import { textWidth } from '../terminal/look.ts';
 import { profileOf } from '../options/options.ts';
 import type { Output } from '../terminal/output.ts';
-import { writePage } from './page-writer.ts';
+import { writePage } from '../../loading/pages/page-writer.ts';
 import { makeFolder, writeWhole } from '../../io/whole-file.ts';
 
 /** A mutant that is found quickly, and whose violation can be explained with a few events. */

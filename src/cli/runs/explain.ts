@@ -17,7 +17,7 @@ import { textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
 import { loadSubject, type Subject, type SubjectRequest } from './subject.ts';
 import { subjectName } from '../../campaign/engine/subject-name.ts';
-import { trapped } from '../../loading/trap.ts';
+import { trapped } from '../../io/trap.ts';
 import { runUserCode } from '../../loading/user-code.ts';
 
 export interface ExplainRequest extends SubjectRequest {

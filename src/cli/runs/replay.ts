@@ -20,11 +20,11 @@ import { kindOfPath } from '../../io/input-files.ts';
 import { commandLine } from '../../io/invocation.ts';
 import { lookOf, textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
-import { checkPageFile, writePage } from './page-writer.ts';
+import { checkPageFile, writePage } from '../../loading/pages/page-writer.ts';
 import { type Subject, subjectOf, type SubjectRequest } from './subject.ts';
 import { subjectName } from '../../campaign/engine/subject-name.ts';
 import { knownSystems, loadSystem, systemSource } from '../../loading/systems.ts';
-import { trapped } from '../../loading/trap.ts';
+import { trapped } from '../../io/trap.ts';
 import { runUserCode } from '../../loading/user-code.ts';
 
 export interface ReplayRequest extends SubjectRequest {

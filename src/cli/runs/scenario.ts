@@ -11,14 +11,14 @@ import { scenarioListText, scenarioText } from '../../report/runs/scenario-text.
 import { timeline } from '../../report/runs/timeline.ts';
 import { run } from '../../run/run.ts';
 import { raftSystem } from '../../systems/raft/system.ts';
-import { saveCase } from '../../io/case-files.ts';
+import { saveCase } from '../../loading/case-files.ts';
 import { EXIT, type ExitCode, reasonOf, usageError } from '../../io/exit.ts';
 import { commandLine, flag, shown } from '../../io/invocation.ts';
 import { lookOf, textWidth } from '../terminal/look.ts';
 import { checkMutant, DEFAULT_OUT } from '../options/options.ts';
 import type { Output } from '../terminal/output.ts';
 import { builtInNames, loadBuiltIn, loadScenario } from '../../loading/scenario-files.ts';
-import { trapped } from '../../loading/trap.ts';
+import { trapped } from '../../io/trap.ts';
 import { runUserCode } from '../../loading/user-code.ts';
 
 export interface ScenarioRequest {

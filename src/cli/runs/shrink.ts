@@ -13,7 +13,7 @@ import { formatCase } from '../../run/cases/case.ts';
 import type { Case } from '../../run/cases/case-type.ts';
 import { findTarget, type ViolatingRun } from '../../run/target.ts';
 import type { System } from '../../system-interface/system.ts';
-import { caseFileName, shrunkName } from '../../io/case-files.ts';
+import { caseFileName, shrunkName } from '../../loading/case-files.ts';
 import { CASES } from '../../campaign/workers/case-trials.ts';
 import { EXIT, type ExitCode, usageError } from '../../io/exit.ts';
 import { withWorkers } from '../terminal/in-parallel.ts';
@@ -28,7 +28,7 @@ import { type Shrinking, shrinkingOf } from '../../campaign/workers/shrink-on-po
 import { shrunkResult } from '../../campaign/engine/shrunk-result.ts';
 import { loadSubject } from './subject.ts';
 import { programFileOf, subjectName } from '../../campaign/engine/subject-name.ts';
-import { trapped } from '../../loading/trap.ts';
+import { trapped } from '../../io/trap.ts';
 import { runUserCode } from '../../loading/user-code.ts';
 import { tryWrite } from '../../io/whole-file.ts';
 

@@ -6,15 +6,15 @@ import { printable } from '../../base/printable.ts';
 import type { Case, StopAt } from '../../run/cases/case-type.ts';
 import { drawCase } from '../../run/plans/swarm.ts';
 import type { System } from '../../system-interface/system.ts';
-import { readCase } from '../../io/case-files.ts';
+import { readCase } from '../../loading/case-files.ts';
 import { usageError } from '../../io/exit.ts';
-import { checkValues, readValues } from '../options/fixed-values.ts';
+import { checkValues, readValues } from '../../loading/fixed-values.ts';
 import { kindOfPath } from '../../io/input-files.ts';
 import { commandLine, flag, shown } from '../../io/invocation.ts';
 import { checkChecker, checkMutant, DEFAULT_STOP_AT, profileOf, swarmOptions } from '../options/options.ts';
 import { subjectName } from '../../campaign/engine/subject-name.ts';
 import { knownSystems, loadSystem, systemSource } from '../../loading/systems.ts';
-import { valueWords } from '../options/value-texts.ts';
+import { valueWords } from '../../loading/value-texts.ts';
 
 /** The options that select and change the run. */
 export interface SubjectRequest {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { trapped } from '../../../src/loading/trap.ts';
+import { trapped } from '../../../src/io/trap.ts';
 import { loaded, printed } from '../../support/javascript-program.ts';
 import { lines, runProgram, TestMachine } from '../../support/virtual-machine.ts';
 

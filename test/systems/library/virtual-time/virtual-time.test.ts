@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { trapped } from '../../../../src/loading/trap.ts';
+import { trapped } from '../../../../src/io/trap.ts';
 import { onVirtualTime } from '../../../../src/systems/library/virtual-time/virtual-time.ts';
 import { run, type Outcome } from '../../../../src/run/run.ts';
 import { drawCase } from '../../../../src/run/plans/swarm.ts';

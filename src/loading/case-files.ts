@@ -9,10 +9,10 @@ import { formatCase, parseCase } from '../run/cases/case.ts';
 import type { Case, StopAt } from '../run/cases/case-type.ts';
 import { problemText } from '../run/cases/problems.ts';
 import type { FixedValues, System } from '../system-interface/system.ts';
-import { readJson } from './case-json.ts';
-import { failure, usageError } from './exit.ts';
+import { readJson } from '../io/case-json.ts';
+import { failure, usageError } from '../io/exit.ts';
 import { DEFAULT_STOP_AT } from '../cli/options/options.ts';
-import { tryWrite } from './whole-file.ts';
+import { tryWrite } from '../io/whole-file.ts';
 
 /** The maximum number of problems that are printed for one file. The others are only counted. */
 const MOST_PROBLEMS = 5;

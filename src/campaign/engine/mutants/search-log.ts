@@ -6,10 +6,10 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { z } from 'zod';
-import { printable } from '../../base/printable.ts';
-import { usageError } from '../../io/exit.ts';
-import { jsonText } from '../../io/json-text.ts';
-import { makeFolder, writeWhole } from '../../io/whole-file.ts';
+import { printable } from '../../../base/printable.ts';
+import { usageError } from '../../../io/exit.ts';
+import { jsonText } from '../../../io/json-text.ts';
+import { makeFolder, writeWhole } from '../../../io/whole-file.ts';
 
 const whole = z.int().min(0);
 const kill = z.strictObject({ seeds: whole, events: whole, seed: whole, by: z.string() }).nullable();

@@ -1,8 +1,8 @@
 /**
  * Converts fixed values to text such as `preVote=true` or `network.lossPpm=0`, and back.
  */
-import type { Json } from '../../kernel/plan.ts';
-import type { FixedValues } from '../../system-interface/system.ts';
+import type { Json } from '../kernel/plan.ts';
+import type { FixedValues } from '../system-interface/system.ts';
 
 /** The parts of a plan that can contain fixed values. Any other first name is a setting of the system. */
 export const planParts: readonly string[] = ['nodes', 'network', 'disk', 'clocks', 'workload', 'faults', 'phases'];

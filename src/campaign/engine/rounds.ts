@@ -3,20 +3,20 @@
  * derived from the store, so the campaign can be stopped or killed at any time, and started again.
  */
 import { join } from 'node:path';
-import type { CampaignSummary } from '../../campaign/results/summary.ts';
+import type { CampaignSummary } from '../results/summary.ts';
 import type { Profile, System } from '../../system-interface/system.ts';
 import { shown } from '../../io/invocation.ts';
-import { profileOf } from '../options/options.ts';
-import type { Output } from '../terminal/output.ts';
-import type { RoundOf, Series } from '../../campaign/store/series.ts';
-import type { Store } from '../../campaign/store/store.ts';
-import { valueTexts } from '../options/value-texts.ts';
-import { goOn } from './campaign.ts';
-import type { PreparedInStore } from '../../campaign/engine/conduct.ts';
-import { requestOf } from '../../campaign/engine/kept-request.ts';
-import { settingsOf, whatChanged } from '../../campaign/engine/prepare.ts';
-import type { CampaignRequest, CampaignSubject } from '../../campaign/engine/request.ts';
-import { storedCases } from '../../campaign/engine/saved-cases.ts';
+import { profileOf } from '../../cli/options/options.ts';
+import type { Output } from '../../cli/terminal/output.ts';
+import type { RoundOf, Series } from '../store/series.ts';
+import type { Store } from '../store/store.ts';
+import { valueTexts } from '../../loading/value-texts.ts';
+import { goOn } from '../../cli/campaign/campaign.ts';
+import type { PreparedInStore } from './conduct.ts';
+import { requestOf } from './kept-request.ts';
+import { settingsOf, whatChanged } from './prepare.ts';
+import type { CampaignRequest, CampaignSubject } from './request.ts';
+import { storedCases } from './records/saved-cases.ts';
 
 /** The default duration of a round. */
 const ROUND_SECONDS = 600;

@@ -2,7 +2,7 @@
 
 import crypto, { randomUUID } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { ImpureError, trapped } from '../../src/loading/trap.ts';
+import { ImpureError, trapped } from '../../src/io/trap.ts';
 
 const impure: Readonly<Record<string, () => unknown>> = {
   'Math.random': () => Math.random(),

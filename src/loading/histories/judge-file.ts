@@ -14,7 +14,7 @@ import type { HistoryModel, Initial } from '../../history/verdicts/judged-histor
 import type { HistoryResult, Span } from '../../history/verdicts/verdict.ts';
 import { CliError, type ExitCode, usageError } from '../../io/exit.ts';
 import { historyFileAt, readHistoryFile } from './history-files.ts';
-import { loadModel } from '../../loading/model-files.ts';
+import { loadModel } from '../model-files.ts';
 
 export interface FileRequest {
   readonly file: string;

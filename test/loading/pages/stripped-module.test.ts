@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { strippedModule } from '../../src/loading/stripped-module.ts';
-import { wasmModule } from '../support/wasm-module.ts';
+import { strippedModule } from '../../../src/loading/pages/stripped-module.ts';
+import { wasmModule } from '../../support/wasm-module.ts';
 
 test('only the custom sections of a module are removed', () => {
   const module = wasmModule();

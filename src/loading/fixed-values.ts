@@ -3,15 +3,15 @@
  * against a system.
  */
 import { readFileSync } from 'node:fs';
-import { printable } from '../../base/printable.ts';
-import type { Json } from '../../kernel/plan.ts';
-import { merge, numberAt } from '../../run/plans/fixed-values.ts';
-import { suggestion } from '../../system-interface/nearest.ts';
-import { planValues } from '../../run/plans/plan-values.ts';
-import { problemText, shortJson } from '../../run/cases/problems.ts';
-import { drawFixedPlan, drawPlan, type SwarmOptions } from '../../run/plans/swarm.ts';
-import type { FixedValues, Problem, Profile, System } from '../../system-interface/system.ts';
-import { type CliError, reasonOf, usageError } from '../../io/exit.ts';
+import { printable } from '../base/printable.ts';
+import type { Json } from '../kernel/plan.ts';
+import { merge, numberAt } from '../run/plans/fixed-values.ts';
+import { suggestion } from '../system-interface/nearest.ts';
+import { planValues } from '../run/plans/plan-values.ts';
+import { problemText, shortJson } from '../run/cases/problems.ts';
+import { drawFixedPlan, drawPlan, type SwarmOptions } from '../run/plans/swarm.ts';
+import type { FixedValues, Problem, Profile, System } from '../system-interface/system.ts';
+import { type CliError, reasonOf, usageError } from '../io/exit.ts';
 import { jsonOf, leaves, membersOf, nameOf, planParts, valueOf } from './value-texts.ts';
 
 export interface GivenValues {

@@ -17,9 +17,9 @@ import type { Case } from '../../run/cases/case-type.ts';
 import { findSystem } from '../../systems/registry.ts';
 import { failure, reasonOf, usageError } from '../../io/exit.ts';
 import { commandLine, shown } from '../../io/invocation.ts';
-import { ownCode } from '../../loading/own-code.ts';
-import type { Subject } from './subject.ts';
-import { trapped } from '../../loading/trap.ts';
+import { ownCode } from './own-code.ts';
+import type { Subject } from '../../cli/runs/subject.ts';
+import { trapped } from '../../io/trap.ts';
 import { tryWrite } from '../../io/whole-file.ts';
 
 /** The template in the folder of the compiled program. */

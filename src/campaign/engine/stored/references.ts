@@ -2,10 +2,10 @@
  * Finds the stored campaign that an argument names: by its number, as `last`, or by the folder of another
  * store.
  */
-import { printable } from '../../base/printable.ts';
-import { usageError } from '../../io/exit.ts';
-import { shown } from '../../io/invocation.ts';
-import { Store, type StoredPart } from '../../campaign/store/store.ts';
+import { printable } from '../../../base/printable.ts';
+import { usageError } from '../../../io/exit.ts';
+import { shown } from '../../../io/invocation.ts';
+import { Store, type StoredPart } from '../../store/store.ts';
 
 export interface Reference extends StoredPart {
   /** Whether the argument names one campaign, and not only a folder. */

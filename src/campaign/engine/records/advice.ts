@@ -1,14 +1,14 @@
 /**
  * The commands that a campaign suggests at its end. They repeat the options that decide what a seed means.
  */
-import { type CampaignSummary, type FoundViolation, noteworthyViolations } from '../../campaign/results/summary.ts';
-import type { Advice } from '../../report/terminal/advice.ts';
-import type { System } from '../../system-interface/system.ts';
-import { findVariant } from '../../system-interface/variants.ts';
-import { commandLine, flag, shown } from '../../io/invocation.ts';
-import { DEFAULT_OUT, DEFAULT_STOP_AT } from '../options/options.ts';
-import { valueWords } from '../options/value-texts.ts';
-import type { CampaignRequest } from '../../campaign/engine/request.ts';
+import { type CampaignSummary, type FoundViolation, noteworthyViolations } from '../../results/summary.ts';
+import type { Advice } from '../../../report/terminal/advice.ts';
+import type { System } from '../../../system-interface/system.ts';
+import { findVariant } from '../../../system-interface/variants.ts';
+import { commandLine, flag, shown } from '../../../io/invocation.ts';
+import { DEFAULT_OUT, DEFAULT_STOP_AT } from '../../../cli/options/options.ts';
+import { valueWords } from '../../../loading/value-texts.ts';
+import type { CampaignRequest } from '../request.ts';
 
 type Words = readonly (string | number)[];
 

@@ -1,16 +1,16 @@
 /** The code of a user's own system for the page of a run, which continues the run with it. */
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import type { Violation } from '../facts/checker.ts';
-import { isWasm } from '../runtimes/shared-library/library-file.ts';
-import { accelerated } from '../runtimes/go/accelerated.ts';
-import type { PageData } from '../report/html/page-data.ts';
-import { LibraryOverrun } from '../runtimes/binary-interface/channel.ts';
-import type { System } from '../system-interface/system.ts';
+import type { Violation } from '../../facts/checker.ts';
+import { isWasm } from '../../runtimes/shared-library/library-file.ts';
+import { accelerated } from '../../runtimes/go/accelerated.ts';
+import type { PageData } from '../../report/html/page-data.ts';
+import { LibraryOverrun } from '../../runtimes/binary-interface/channel.ts';
+import type { System } from '../../system-interface/system.ts';
 import { bundledModule } from './bundled-module.ts';
 import { strippedModule } from './stripped-module.ts';
-import type { Subject } from '../cli/runs/subject.ts';
-import { systemSource } from './systems.ts';
+import type { Subject } from '../../cli/runs/subject.ts';
+import { systemSource } from '../systems.ts';
 
 /**
  * The maximum size of a WebAssembly module, without debug information. Browsers refuse to run much larger ones without

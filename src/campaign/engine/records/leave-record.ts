@@ -4,18 +4,18 @@
  */
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { printable } from '../../base/printable.ts';
-import { formatRecord, type NewRecord } from '../results/record.ts';
-import { programVersion } from '../../run/version.ts';
-import type { System } from '../../system-interface/system.ts';
-import { CAMPAIGN_FILE } from '../../io/case-files.ts';
-import { CliError, reasonOf, usageError } from '../../io/exit.ts';
-import { shown } from '../../io/invocation.ts';
-import type { Output } from '../../cli/terminal/output.ts';
-import { INDEX, readCases, writePages } from '../../cli/campaign/report.ts';
-import { writeWhole } from '../../io/whole-file.ts';
-import { sameAgain } from '../../cli/campaign/advice.ts';
-import type { CampaignRequest } from './request.ts';
+import { printable } from '../../../base/printable.ts';
+import { formatRecord, type NewRecord } from '../../results/record.ts';
+import { programVersion } from '../../../run/version.ts';
+import type { System } from '../../../system-interface/system.ts';
+import { CAMPAIGN_FILE } from '../../../loading/case-files.ts';
+import { CliError, reasonOf, usageError } from '../../../io/exit.ts';
+import { shown } from '../../../io/invocation.ts';
+import type { Output } from '../../../cli/terminal/output.ts';
+import { INDEX, readCases, writePages } from '../../../cli/campaign/report.ts';
+import { writeWhole } from '../../../io/whole-file.ts';
+import { sameAgain } from './advice.ts';
+import type { CampaignRequest } from '../request.ts';
 
 /** The results of a campaign. */
 type Ended = Pick<NewRecord, 'summary' | 'figures' | 'next'>;

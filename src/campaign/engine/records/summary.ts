@@ -2,25 +2,20 @@
  * Creates and prints the summary of a campaign, whether it has just run, was stored, or was merged.
  */
 import { join } from 'node:path';
-import type { CampaignFold } from '../../campaign/results/fold.ts';
-import { GENERATION } from '../../campaign/guidance/guided-search.ts';
-import {
-  type CampaignCourse,
-  type CampaignSummary,
-  type ShrunkCase,
-  summarise,
-} from '../../campaign/results/summary.ts';
-import type { Advice } from '../../report/terminal/advice.ts';
-import { campaignText, headLines } from '../../report/campaigns/campaign-text.ts';
-import { campaignTests } from '../../report/machine/campaign-tests.ts';
-import { EXIT, type ExitCode } from '../../io/exit.ts';
-import { shown } from '../../io/invocation.ts';
-import { textWidth } from '../terminal/look.ts';
-import type { Output } from '../terminal/output.ts';
-import type { StoredSettings } from '../../campaign/store/settings.ts';
-import type { StoredCampaign, StoredShrunk } from '../../campaign/store/stored-campaign.ts';
-import { valueTexts } from '../options/value-texts.ts';
-import { type SavedCases, storedCases } from '../../campaign/engine/saved-cases.ts';
+import type { CampaignFold } from '../../results/fold.ts';
+import { GENERATION } from '../../guidance/guided-search.ts';
+import { type CampaignCourse, type CampaignSummary, type ShrunkCase, summarise } from '../../results/summary.ts';
+import type { Advice } from '../../../report/terminal/advice.ts';
+import { campaignText, headLines } from '../../../report/campaigns/campaign-text.ts';
+import { campaignTests } from '../../../report/machine/campaign-tests.ts';
+import { EXIT, type ExitCode } from '../../../io/exit.ts';
+import { shown } from '../../../io/invocation.ts';
+import { textWidth } from '../../../cli/terminal/look.ts';
+import type { Output } from '../../../cli/terminal/output.ts';
+import type { StoredSettings } from '../../store/settings.ts';
+import type { StoredCampaign, StoredShrunk } from '../../store/stored-campaign.ts';
+import { valueTexts } from '../../../loading/value-texts.ts';
+import { type SavedCases, storedCases } from './saved-cases.ts';
 
 /** Prints the result of a campaign, and passes it to reporters. */
 export function printResult(

@@ -2,13 +2,13 @@
  * Searches for violations in a range of seeds. Each search runs its batches one after the other, so its
  * result does not depend on the number of parallel searches.
  */
-import { printable } from '../../base/printable.ts';
-import type { SeedResult } from '../../campaign/results/fold.ts';
-import type { Violation } from '../../facts/checker.ts';
-import { firstOf, type Kill } from '../../run/kills.ts';
-import { meets, type SeedPool, type SeedSpec, type SystemSource } from '../../campaign/workers/batch.ts';
-import { BatchSize } from '../../campaign/workers/batch-size.ts';
-import { swarmOptions } from '../options/options.ts';
+import { printable } from '../../../base/printable.ts';
+import type { SeedResult } from '../../results/fold.ts';
+import type { Violation } from '../../../facts/checker.ts';
+import { firstOf, type Kill } from '../../../run/kills.ts';
+import { meets, type SeedPool, type SeedSpec, type SystemSource } from '../../workers/batch.ts';
+import { BatchSize } from '../../workers/batch-size.ts';
+import { swarmOptions } from '../../../cli/options/options.ts';
 import type { SearchEnd, SearchTask } from './search-log.ts';
 
 export function seedSpec(task: SearchTask, source: SystemSource): SeedSpec {

@@ -2,16 +2,16 @@
  * Runs many searches in parallel, starting with the longest, and saves each one as soon as it is finished.
  */
 import { join } from 'node:path';
-import { printable } from '../../base/printable.ts';
-import type { System } from '../../system-interface/system.ts';
-import { runSeed, SEEDS, type SystemSource } from '../../campaign/workers/batch.ts';
-import { CliError, failure, reasonOf } from '../../io/exit.ts';
-import { withWorkers } from '../terminal/in-parallel.ts';
-import type { Output } from '../terminal/output.ts';
-import { type ProgressState, spanText } from '../terminal/progress.ts';
+import { printable } from '../../../base/printable.ts';
+import type { System } from '../../../system-interface/system.ts';
+import { runSeed, SEEDS, type SystemSource } from '../../workers/batch.ts';
+import { CliError, failure, reasonOf } from '../../../io/exit.ts';
+import { withWorkers } from '../../../cli/terminal/in-parallel.ts';
+import type { Output } from '../../../cli/terminal/output.ts';
+import { type ProgressState, spanText } from '../../../cli/terminal/progress.ts';
 import { search, seedSpec } from './search.ts';
 import { keyOf, openSearchLog, type SearchEnd, type SearchLog, type SearchTask } from './search-log.ts';
-import { trapped } from '../../loading/trap.ts';
+import { trapped } from '../../../io/trap.ts';
 
 export interface HuntRequest {
   readonly out: string;

@@ -3,8 +3,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { bundledModule } from '../../src/loading/bundled-module.ts';
-import { folder } from '../support/folder.ts';
+import { bundledModule } from '../../../src/loading/pages/bundled-module.ts';
+import { folder } from '../../support/folder.ts';
 
 /** Bundles a module that imports `part.ts`. */
 function bundled(part: string): string | null {

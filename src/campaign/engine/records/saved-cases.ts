@@ -4,16 +4,16 @@
  */
 import { existsSync, rmSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import type { SavedCase } from '../results/summary.ts';
-import type { Case } from '../../run/cases/case-type.ts';
-import { caseFileName, saveCase, type SeedDraw } from '../../io/case-files.ts';
-import { commandLine, shown } from '../../io/invocation.ts';
-import type { StoredSettings } from '../store/settings.ts';
-import { programFileOf } from './subject-name.ts';
-import { systemSource } from '../../loading/systems.ts';
-import { runAgain } from '../../cli/campaign/advice.ts';
-import { requestOf } from './kept-request.ts';
-import type { CampaignRequest } from './request.ts';
+import type { SavedCase } from '../../results/summary.ts';
+import type { Case } from '../../../run/cases/case-type.ts';
+import { caseFileName, saveCase, type SeedDraw } from '../../../loading/case-files.ts';
+import { commandLine, shown } from '../../../io/invocation.ts';
+import type { StoredSettings } from '../../store/settings.ts';
+import { programFileOf } from '../subject-name.ts';
+import { systemSource } from '../../../loading/systems.ts';
+import { runAgain } from './advice.ts';
+import { requestOf } from '../kept-request.ts';
+import type { CampaignRequest } from '../request.ts';
 
 const RECORDED = '.recorded.html';
 

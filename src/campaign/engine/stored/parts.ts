@@ -2,10 +2,10 @@
  * Finds the stored campaigns that `merge` combines, and checks that they fit together: they must be complete,
  * have the same settings, and have consecutive seeds. Otherwise it throws an error that says what is missing.
  */
-import { usageError } from '../../io/exit.ts';
-import { commandLine, shown } from '../../io/invocation.ts';
-import type { StoredPart } from '../../campaign/store/store.ts';
-import type { CampaignRow } from '../../campaign/store/stored-campaign.ts';
+import { usageError } from '../../../io/exit.ts';
+import { commandLine, shown } from '../../../io/invocation.ts';
+import type { StoredPart } from '../../store/store.ts';
+import type { CampaignRow } from '../../store/stored-campaign.ts';
 import { campaignName, findCampaign } from './references.ts';
 import { differences } from './what-ran.ts';
 
