@@ -13,7 +13,7 @@ const guest = join(root, 'src/runtimes/javascript/guest');
 const processPackage = {
   name: 'process',
   setup: (setup) => {
-    setup.onResolve({ filter: /^process\/?$/ }, () => ({ path: join(guest, 'process-package.cjs') }));
+    setup.onResolve({ filter: /^process\/?$/ }, () => ({ path: join(guest, 'process/process-package.cjs') }));
   },
 };
 

@@ -2,17 +2,17 @@
  * The runtime of a program inside its context. The outside evaluates this file, and calls the function that it leaves
  * behind.
  */
-import { installDate } from './date.ts';
-import { hooks, runCallback, state, turn } from './event-loop.ts';
-import { awaitMain, watch } from './failures.ts';
-import { addGlobals } from './globals.ts';
+import { installDate } from './globals/date.ts';
+import { hooks, runCallback, state, turn } from './event-loop/event-loop.ts';
+import { awaitMain, watch } from './event-loop/failures.ts';
+import { addGlobals } from './globals/globals.ts';
 import { connect, type Guest, type Host } from './host.ts';
 import { startNode } from './library-node.ts';
-import { moduleNamed, requireModule } from './modules.ts';
-import { process, setUpProcess } from './process.ts';
-import { installStackTraces } from './stack-traces.ts';
-import { receive } from './standard-input.ts';
-import { nextDueUs, runDueTimers } from './timers.ts';
+import { moduleNamed, requireModule } from './modules/modules.ts';
+import { process, setUpProcess } from './process/process.ts';
+import { installStackTraces } from './process/stack-traces.ts';
+import { receive } from './process/standard-input.ts';
+import { nextDueUs, runDueTimers } from './event-loop/timers.ts';
 
 export function boot(host: Host, usesStreams: boolean): Guest {
   connect(host);

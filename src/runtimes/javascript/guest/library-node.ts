@@ -2,7 +2,7 @@
  * A node of a Raft library in this context. The adapter exports `start`, as it does without a context. What it passes
  * to its host and gets from it crosses the border as JSON, because objects of another context have other classes.
  */
-import { runCallback, turn } from './event-loop.ts';
+import { runCallback, turn } from './event-loop/event-loop.ts';
 import { type GuestNode, METHODS, type NodeHost } from './node-host.ts';
 
 type AnyFunction = (...given: unknown[]) => unknown;

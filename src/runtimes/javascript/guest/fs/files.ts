@@ -3,8 +3,8 @@
  */
 import type { FileStat, OpenFlags } from '../../../files/files.ts';
 import { host } from '../host.ts';
-import { buffer, path as paths } from '../packages.cjs';
-import { takeInput } from '../standard-input.ts';
+import { buffer, path as paths } from '../modules/packages.cjs';
+import { takeInput } from '../process/standard-input.ts';
 import { fileError } from './errors.ts';
 
 const NULL_DEVICE = -1;

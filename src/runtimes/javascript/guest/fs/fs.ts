@@ -1,8 +1,8 @@
 /** The module `fs`. */
-import { addCompleted } from '../event-loop.ts';
+import { addCompleted } from '../event-loop/event-loop.ts';
 import { host } from '../host.ts';
-import { customPromisify } from '../util.ts';
-import { unavailable } from '../unavailable.ts';
+import { customPromisify } from '../modules/util.ts';
+import { unavailable } from '../modules/unavailable.ts';
 import { constants } from './files.ts';
 import { operations, read, write } from './operations.ts';
 import { fsPromises } from './promises.ts';

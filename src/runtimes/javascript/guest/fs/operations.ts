@@ -3,9 +3,9 @@
  */
 import type { FileStat } from '../../../files/files.ts';
 import { host } from '../host.ts';
-import { buffer, path as paths } from '../packages.cjs';
-import { nowMs } from '../date.ts';
-import { bytesOf } from '../text.ts';
+import { buffer, path as paths } from '../modules/packages.cjs';
+import { nowMs } from '../globals/date.ts';
+import { bytesOf } from '../globals/text.ts';
 import { codeOf, fileError } from './errors.ts';
 import * as files from './files.ts';
 

@@ -1,6 +1,6 @@
 /** The module `fs/promises`. */
-import { addCompleted } from '../event-loop.ts';
-import { buffer } from '../packages.cjs';
+import { addCompleted } from '../event-loop/event-loop.ts';
+import { buffer } from '../modules/packages.cjs';
 import { constants } from './files.ts';
 import { operations, read, write } from './operations.ts';
 import { synchronize } from './synchronize.ts';

@@ -1,7 +1,7 @@
 /** Streams of files. */
 import type { Readable, Writable } from 'node:stream';
-import { addCompleted } from '../event-loop.ts';
-import { buffer, stream } from '../packages.cjs';
+import { addCompleted } from '../event-loop/event-loop.ts';
+import { buffer, stream } from '../modules/packages.cjs';
 import { operations, read, write } from './operations.ts';
 
 interface Options {

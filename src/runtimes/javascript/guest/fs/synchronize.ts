@@ -1,6 +1,6 @@
 /** Waits for the disk without stopping the process. */
-import { addTick, runCallback, state, turn } from '../event-loop.ts';
-import { bound } from '../frames.ts';
+import { addTick, runCallback, state, turn } from '../event-loop/event-loop.ts';
+import { bound } from '../event-loop/frames.ts';
 import { host } from '../host.ts';
 
 export function whenSynchronized(done: () => void): void {

@@ -2,7 +2,7 @@
  * Dates on the clock of the machine, whose local time zone is UTC. The time zone of this computer must not change a
  * run, so all methods for local time do what those for UTC do.
  */
-import { host } from './host.ts';
+import { host } from '../host.ts';
 
 const RealDate = Date;
 const parse = RealDate.parse.bind(RealDate);

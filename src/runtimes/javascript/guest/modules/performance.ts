@@ -1,6 +1,6 @@
 /** The module `perf_hooks`, with the clock of the machine. */
-import { host } from './host.ts';
-import { nowMs } from './date.ts';
+import { host } from '../host.ts';
+import { nowMs } from '../globals/date.ts';
 
 interface Entry {
   readonly name: string;

@@ -2,10 +2,10 @@
  * `process.stdin`. The full streams of Node.js take longer to load than everything else, and a program that only reads
  * lines does not need them. So this is a small one. Programs that import the module `stream` get a full one.
  */
-import { EventEmitter } from './emitter.ts';
-import { addTick, state } from './event-loop.ts';
-import { host } from './host.ts';
-import { buffer, stream } from './packages.cjs';
+import { EventEmitter } from '../modules/emitter.ts';
+import { addTick, state } from '../event-loop/event-loop.ts';
+import { host } from '../host.ts';
+import { buffer, stream } from '../modules/packages.cjs';
 
 type Listener = Parameters<EventEmitter['on']>[1];
 type Decoder = (bytes: Uint8Array, isStream: boolean) => string | null;

@@ -1,9 +1,9 @@
 /** The global `process`. */
-import { EventEmitter } from './emitter.ts';
-import { used } from './console.ts';
-import { addTick, exitSignal } from './event-loop.ts';
-import { end, NODE_VERSION } from './failures.ts';
-import { host } from './host.ts';
+import { EventEmitter } from '../modules/emitter.ts';
+import { used } from '../globals/console.ts';
+import { addTick, exitSignal } from '../event-loop/event-loop.ts';
+import { end, NODE_VERSION } from '../event-loop/failures.ts';
+import { host } from '../host.ts';
 import { makeFullInput, SmallInput } from './standard-input.ts';
 import { StandardOutput } from './standard-output.ts';
 

@@ -1,8 +1,8 @@
 /** Global classes of browsers that Node.js has too. */
 import { nowMs } from './date.ts';
-import { addCompleted } from './event-loop.ts';
-import { refused } from './network.ts';
-import { setTimeout } from './timers.ts';
+import { addCompleted } from '../event-loop/event-loop.ts';
+import { refused } from '../modules/network.ts';
+import { setTimeout } from '../event-loop/timers.ts';
 
 type Listener = ((event: Event) => unknown) | { handleEvent(event: Event): unknown };
 

@@ -1,5 +1,5 @@
 /** Modules that need more than a virtual machine has. They can be loaded, and their functions throw an error. */
-import { host } from './host.ts';
+import { host } from '../host.ts';
 import { refusedConnection } from './network.ts';
 
 /** There are no other processes, so nothing ever happens. */

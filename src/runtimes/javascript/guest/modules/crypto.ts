@@ -1,8 +1,8 @@
 /** The module `crypto`: random values from the machine, and hashes. */
-import { addCompleted } from './event-loop.ts';
-import { host } from './host.ts';
+import { addCompleted } from '../event-loop/event-loop.ts';
+import { host } from '../host.ts';
 import { buffer } from './packages.cjs';
-import { bytesOf } from './text.ts';
+import { bytesOf } from '../globals/text.ts';
 import { unavailable } from './unavailable.ts';
 
 type Done<T> = (error: Error | null, value?: T) => void;

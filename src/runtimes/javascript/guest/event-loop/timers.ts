@@ -1,5 +1,5 @@
 /** Timers on the clock of the machine. Timers that are due at the same time run in the order in which they were set. */
-import { EventQueue } from '../../../base/event-queue.ts';
+import { EventQueue } from '../../../../base/event-queue.ts';
 import { addImmediate, pauseEndsUs, runCallback, state } from './event-loop.ts';
 import { bound } from './frames.ts';
 

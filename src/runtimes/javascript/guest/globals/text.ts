@@ -1,6 +1,6 @@
 /** Conversions between text and bytes. */
-import { host } from './host.ts';
-import { buffer } from './packages.cjs';
+import { host } from '../host.ts';
+import { buffer } from '../modules/packages.cjs';
 
 type Bytes = ArrayBuffer | ArrayBufferView;
 

@@ -2,7 +2,7 @@
  * What `AsyncLocalStorage` stores. Everything that a call starts sees the values of this call, also if it happens
  * later.
  */
-import { host } from './host.ts';
+import { host } from '../host.ts';
 
 type Values = ReadonlyMap<object, unknown>;
 

@@ -1,5 +1,5 @@
 /** The module `url`. The outside parses, because its parser has no state and follows the standard. */
-import { host } from './host.ts';
+import { host } from '../host.ts';
 
 type Parts = Record<
   | 'href'

@@ -1,7 +1,7 @@
 /** Errors and rejections that the program does not handle, and the end of a process. */
 import { exitSignal, hooks, state } from './event-loop.ts';
-import { disconnect, host } from './host.ts';
-import { inspect } from './inspect.ts';
+import { disconnect, host } from '../host.ts';
+import { inspect } from '../globals/inspect.ts';
 
 interface Emitter {
   exitCode?: number | string | null | undefined;

@@ -1,6 +1,6 @@
 /** Errors of connections. A virtual machine has no network: its programs talk by their standard streams. */
 import { EventEmitter } from './emitter.ts';
-import { addCompleted } from './event-loop.ts';
+import { addCompleted } from '../event-loop/event-loop.ts';
 
 export function refused(target: string): Error {
   const error = new Error(`connect ECONNREFUSED ${target}`);

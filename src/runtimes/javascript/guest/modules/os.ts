@@ -1,5 +1,5 @@
 /** The module `os`. All machines are alike, but for their names. */
-import { host } from './host.ts';
+import { host } from '../host.ts';
 
 export function osModule(): unknown {
   const constant = (value: unknown) => () => value;

@@ -1,8 +1,8 @@
 /** The global `console`. */
-import { host } from './host.ts';
+import { host } from '../host.ts';
 import { format } from './format.ts';
 import { inspect, type InspectOptions } from './inspect.ts';
-import type { StandardOutput } from './standard-output.ts';
+import type { StandardOutput } from '../process/standard-output.ts';
 
 /** The streams that the program uses itself. It may have replaced their `write`. */
 export const used: { stdout?: StandardOutput; stderr?: StandardOutput } = {};

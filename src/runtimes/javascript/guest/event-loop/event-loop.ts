@@ -3,7 +3,7 @@
  * reactions of promises. A call from outside returns when only timers, input or the disk can continue the program.
  */
 import { bound } from './frames.ts';
-import { host } from './host.ts';
+import { host } from '../host.ts';
 
 type Callback = () => void;
 

@@ -1,5 +1,5 @@
 /** The text of `error.stack`. It names the files of the program, and is the same in all versions of Node.js. */
-import { host } from './host.ts';
+import { host } from '../host.ts';
 
 interface Place {
   getFileName(): string | null | undefined;

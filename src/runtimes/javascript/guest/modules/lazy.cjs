@@ -1,20 +1,20 @@
 // The modules of Node.js that are not needed to start a process. Each file is evaluated when the program uses it for
 // the first time.
 module.exports = {
-  asyncHooks: () => require('./async-hooks.ts').asyncHooks(),
+  asyncHooks: () => require('../event-loop/async-hooks.ts').asyncHooks(),
   crypto: () => require('./crypto.ts').cryptoModule(),
   events: () => require('./events.ts').eventsModule(),
-  fs: () => require('./fs/fs.ts').fsModule(),
-  fsPromises: () => require('./fs/promises.ts').fsPromises(),
+  fs: () => require('../fs/fs.ts').fsModule(),
+  fsPromises: () => require('../fs/promises.ts').fsPromises(),
   os: () => require('./os.ts').osModule(),
   performanceHooks: () => require('./performance.ts').performanceHooks(),
   readline: () => require('./readline.ts').readline,
   readlinePromises: () => require('./readline.ts').readlinePromises,
-  text: () => require('./text.ts'),
-  timersPromises: () => require('./timers-promises.ts').timersPromises(),
+  text: () => require('../globals/text.ts'),
+  timersPromises: () => require('../event-loop/timers-promises.ts').timersPromises(),
   types: () => require('./util.ts').typesModule(),
   unavailable: (name) => require('./unavailable.ts').unavailable(name),
   url: () => require('./url.ts').urlModule(),
   util: () => require('./util.ts').utilModule(),
-  web: () => require('./web.ts').webModule(),
+  web: () => require('../globals/web.ts').webModule(),
 };

@@ -1,8 +1,8 @@
 /** The modules of Node.js by their names. Each is made when the program loads it. */
 import * as lazy from './lazy.cjs';
 import { assert, buffer, path, stream, stringDecoder } from './packages.cjs';
-import { process } from './process.ts';
-import { clearImmediate, clearTimeout, setImmediate, setInterval, setTimeout } from './timers.ts';
+import { process } from '../process/process.ts';
+import { clearImmediate, clearTimeout, setImmediate, setInterval, setTimeout } from '../event-loop/timers.ts';
 
 const MODULES: { readonly [name: string]: () => unknown } = {
   assert,

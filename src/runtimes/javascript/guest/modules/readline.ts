@@ -1,7 +1,7 @@
 /** The module `readline`, for input that is not a terminal. */
 import { EventEmitter } from './emitter.ts';
-import { host } from './host.ts';
-import { SmallInput } from './standard-input.ts';
+import { host } from '../host.ts';
+import { SmallInput } from '../process/standard-input.ts';
 
 interface Options {
   readonly input?: NodeJS.ReadableStream;

@@ -1,12 +1,12 @@
 /** The module `util`. */
-import { addTick } from './event-loop.ts';
-import { host } from './host.ts';
-import { format } from './format.ts';
-import { customInspect, inspect, type InspectOptions } from './inspect.ts';
+import { addTick } from '../event-loop/event-loop.ts';
+import { host } from '../host.ts';
+import { format } from '../globals/format.ts';
+import { customInspect, inspect, type InspectOptions } from '../globals/inspect.ts';
 import { assert, parseArgs } from './packages.cjs';
-import { process } from './process.ts';
-import { addPromisified } from './timers-promises.ts';
-import { TextDecoder, TextEncoder } from './text.ts';
+import { process } from '../process/process.ts';
+import { addPromisified } from '../event-loop/timers-promises.ts';
+import { TextDecoder, TextEncoder } from '../globals/text.ts';
 
 type AnyFunction = (this: unknown, ...given: unknown[]) => unknown;
 

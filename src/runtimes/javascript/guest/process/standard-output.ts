@@ -1,8 +1,8 @@
 /** `process.stdout` and `process.stderr`. */
-import { EventEmitter } from './emitter.ts';
-import { addTick } from './event-loop.ts';
-import { host } from './host.ts';
-import { buffer } from './packages.cjs';
+import { EventEmitter } from '../modules/emitter.ts';
+import { addTick } from '../event-loop/event-loop.ts';
+import { host } from '../host.ts';
+import { buffer } from '../modules/packages.cjs';
 
 type Done = (error?: Error | null) => void;
 

@@ -1,10 +1,10 @@
 /** The global names that Node.js adds to those of the language. */
 import { makeConsole } from './console.ts';
-import { addTick } from './event-loop.ts';
-import { moduleNamed } from './modules.ts';
-import { buffer, clone } from './packages.cjs';
-import { process } from './process.ts';
-import { clearImmediate, clearTimeout, setImmediate, setInterval, setTimeout } from './timers.ts';
+import { addTick } from '../event-loop/event-loop.ts';
+import { moduleNamed } from '../modules/modules.ts';
+import { buffer, clone } from '../modules/packages.cjs';
+import { process } from '../process/process.ts';
+import { clearImmediate, clearTimeout, setImmediate, setInterval, setTimeout } from '../event-loop/timers.ts';
 
 /** These are made when the program uses them. */
 const LAZY: { readonly [name: string]: () => unknown } = {
