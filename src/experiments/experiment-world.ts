@@ -2,14 +2,14 @@
  * The clusters that experiments run in. The network and the disks have a given speed, and there are no faults
  * except those that the experiment injects. All durations are whole microseconds.
  */
+import { type ConsensusSettings, defaultSettings } from '../consensus/log/settings.ts';
 import type { Latency, Ppm, WorkloadSettings } from '../kernel/plan.ts';
 import type { Micros, NodeId } from '../protocol.ts';
 import type { Case } from '../run/cases/case-type.ts';
 import { caseOf } from '../run/plans/swarm.ts';
-import { defaultSettings, type RaftSettings } from '../consensus/log/settings.ts';
 
 export interface ExperimentWorld extends Pick<
-  RaftSettings,
+  ConsensusSettings,
   'heartbeatUs' | 'electionTimeoutMinUs' | 'electionTimeoutMaxUs'
 > {
   readonly nodes: number;
@@ -21,7 +21,7 @@ export interface ExperimentWorld extends Pick<
 
 /** The Raft settings that experiments can change. */
 export type Extensions = Partial<
-  Pick<RaftSettings, 'noOp' | 'preVote' | 'checkQuorum' | 'leaseReads' | 'maxClockDriftPpm'>
+  Pick<ConsensusSettings, 'noOp' | 'preVote' | 'checkQuorum' | 'leaseReads' | 'maxClockDriftPpm'>
 >;
 
 /** Creates a case without a fixed end. The caller of the simulator decides when the run ends. */
@@ -32,7 +32,7 @@ export function endlessCase(
   extensions: Extensions = {},
 ): Case {
   const { heartbeatUs, electionTimeoutMinUs, electionTimeoutMaxUs, oneWay, sync, lossPpm } = world;
-  const settings: RaftSettings = {
+  const settings: ConsensusSettings = {
     ...defaultSettings,
     heartbeatUs,
     electionTimeoutMinUs,

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { whyUnreachable } from '../../src/run/unreachable.ts';
-import { raftProfiles } from '../../src/consensus/plans/profiles.ts';
+import { consensusProfiles } from '../../src/consensus/plans/profiles.ts';
 import { raftMutants } from '../../src/systems/raft/raft-mutants.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 import type { Profile } from '../../src/system-interface/system.ts';
@@ -40,7 +40,7 @@ describe('a mutant that needs what a profile has not', () => {
 describe('the mutants of Raft', () => {
   test('each can show in its own profile, which there is', () => {
     for (const { id, profile: name, needs } of [...raftMutants, ...(raftSystem.controls ?? [])]) {
-      const own = raftProfiles.find((known) => known.name === (name ?? 'default'));
+      const own = consensusProfiles.find((known) => known.name === (name ?? 'default'));
       expect(own, `${id}: ${name ?? ''}`).toBeDefined();
       if (own !== undefined) expect(whyUnreachable(needs, own), id).toBeNull();
     }

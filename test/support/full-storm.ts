@@ -9,7 +9,7 @@ import type { Answer, NodeId } from '../../src/protocol.ts';
 import type { ReadWay, Request, Result } from '../../src/consensus/log/command.ts';
 import type { Message } from '../../src/systems/raft/node/messages.ts';
 import type { Rules } from '../../src/systems/raft/node/rules.ts';
-import type { RaftSettings } from '../../src/consensus/log/settings.ts';
+import type { ConsensusSettings } from '../../src/consensus/log/settings.ts';
 import { FullHistory } from './full-history.ts';
 import { TestNode } from './raft-node.ts';
 
@@ -84,7 +84,7 @@ class Storm {
     return { nodes, violation: history.violation, counts: history.counts };
   }
 
-  private drawSettings(voters: readonly NodeId[]): Partial<RaftSettings> {
+  private drawSettings(voters: readonly NodeId[]): Partial<ConsensusSettings> {
     const { draw } = this;
     const leaseReads = draw(2) === 0;
     return {

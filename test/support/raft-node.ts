@@ -18,7 +18,7 @@ import type {
 } from '../../src/systems/raft/node/messages.ts';
 import { createRaft } from '../../src/systems/raft/node/node.ts';
 import { rules, type Rules } from '../../src/systems/raft/node/rules.ts';
-import { defaultSettings, type RaftSettings } from '../../src/consensus/log/settings.ts';
+import { defaultSettings, type ConsensusSettings } from '../../src/consensus/log/settings.ts';
 import type { LogIndex, Progress, Raft, RaftState, Signal, Term } from '../../src/systems/raft/node/state.ts';
 
 export interface Sent {
@@ -29,7 +29,7 @@ export interface Sent {
 export interface NodeOptions {
   readonly id?: NodeId;
   readonly nodes?: readonly NodeId[];
-  readonly settings?: Partial<RaftSettings>;
+  readonly settings?: Partial<ConsensusSettings>;
   readonly rules?: Rules;
   /** Runs in place of the correct Raft, such as a mutant. */
   readonly raft?: Protocol<Raft>;
@@ -59,7 +59,7 @@ export class TestNode {
   state: RaftState;
   private readonly raft: ReturnType<typeof createRaft>;
   private readonly nodes: readonly NodeId[];
-  private readonly settings: RaftSettings;
+  private readonly settings: ConsensusSettings;
   private pending: { readonly length: number; readonly then: readonly Effect<Raft>[] }[] = [];
   private signals: Signal[] = [];
 

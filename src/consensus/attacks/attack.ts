@@ -1,14 +1,12 @@
 /**
- * Defines attacks: triggered faults that are aimed at a critical moment of Raft, at which known bugs become
+ * Defines attacks: triggered faults that are aimed at a critical moment of a protocol, at which known bugs become
  * visible. Each attack aims at one weakness and draws the details.
  */
 import type { Stream } from '../../base/random.ts';
 import type { Fault, Ppm, When } from '../../kernel/plan.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import type { WorldPace } from '../../system-interface/system.ts';
-import type { raftPoints } from '../../systems/raft/points.ts';
-
-export type PointName = keyof typeof raftPoints;
+import type { PointName } from './points.ts';
 
 export type Attack = (stream: Stream, cluster: AttackedCluster) => readonly Fault[];
 

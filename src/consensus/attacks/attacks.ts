@@ -5,8 +5,8 @@ import type { Stream } from '../../base/random.ts';
 import type { Fault } from '../../kernel/plan.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { SystemSwarm, WorldPace } from '../../system-interface/system.ts';
-import type { RaftSettings } from '../log/settings.ts';
-import type { Raft } from '../../systems/raft/node/state.ts';
+import type { ConsensusSettings } from '../log/settings.ts';
+import type { ConsensusVocabulary } from '../vocabulary.ts';
 import type { Attack, AttackedCluster } from './attack.ts';
 import { leaderCrash, powerLoss, slowLeader, truncationCrash, voterCrash, writeCrash } from './crash-attacks.ts';
 import { duel, lateVotes } from './election-attacks.ts';
@@ -18,17 +18,17 @@ import {
   outdatedAcknowledgements,
 } from './late-message-attacks.ts';
 import { changeCutOff, handoverBroken, hastyAddition, newcomersApart, secondAddition } from './membership-attacks.ts';
+import { unheardElection } from './partition-attacks.ts';
 import { clocksApart, leaderAlone, leaderPaused, leaderUsurped } from './read-attacks.ts';
 import { snapshotCrash } from './snapshot-attacks.ts';
-import { unheardElection } from './partition-attacks.ts';
 import { figureEight, leaderChurn, leaderWithOneMate, olderEntryResent } from './term-attacks.ts';
 
 /** The largest clock drift in random plans. */
 export const MOST_DRIFT_PPM = 100_000;
 
 /** Draws each attack in half of the runs, one to five times. */
-export function drawAttacksOf(attacks: readonly Attack[]): SystemSwarm<Raft>['attacks'] {
-  return (stream: Stream, nodes: readonly NodeId[], settings: RaftSettings, pace: WorldPace) => {
+export function drawAttacksOf(attacks: readonly Attack[]): SystemSwarm<ConsensusVocabulary>['attacks'] {
+  return (stream: Stream, nodes: readonly NodeId[], settings: ConsensusSettings, pace: WorldPace) => {
     const cluster = clusterOf(nodes, settings, pace);
     const faults: Fault[] = [];
     for (const attack of attacks) {
@@ -41,16 +41,18 @@ export function drawAttacksOf(attacks: readonly Attack[]): SystemSwarm<Raft>['at
 }
 
 /** Draws the attacks of a run from one of these groups. Some attacks seldom succeed if others disturb them. */
-export function drawAttacksOfOneGroup(groups: readonly (readonly Attack[])[]): SystemSwarm<Raft>['attacks'] {
+export function drawAttacksOfOneGroup(
+  groups: readonly (readonly Attack[])[],
+): SystemSwarm<ConsensusVocabulary>['attacks'] {
   return (stream, nodes, settings, pace) => drawAttacksOf(stream.pick(groups))(stream, nodes, settings, pace);
 }
 
 /** Draws one of the attacks, once. */
-export function drawOneOf(attacks: readonly Attack[]): SystemSwarm<Raft>['attacks'] {
+export function drawOneOf(attacks: readonly Attack[]): SystemSwarm<ConsensusVocabulary>['attacks'] {
   return (stream, nodes, settings, pace) => stream.pick(attacks)(stream, clusterOf(nodes, settings, pace));
 }
 
-function clusterOf(nodes: readonly NodeId[], settings: RaftSettings, pace: WorldPace): AttackedCluster {
+function clusterOf(nodes: readonly NodeId[], settings: ConsensusSettings, pace: WorldPace): AttackedCluster {
   const spares = nodes.filter((node) => settings.voters?.includes(node) === false);
   return { nodes, spares, pace, timeoutUs: settings.electionTimeoutMaxUs, driftPpm: MOST_DRIFT_PPM };
 }

@@ -6,7 +6,8 @@
 import type { Stream } from '../../base/random.ts';
 import type { Fault, When } from '../../kernel/plan.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
-import { type AttackedCluster, moment, type PointName, quick, UNREAD } from './attack.ts';
+import { type AttackedCluster, moment, quick, UNREAD } from './attack.ts';
+import type { PointName } from './points.ts';
 
 /** All nodes crash within a few milliseconds of a critical moment, and restart quickly. */
 export function powerLoss(stream: Stream, { nodes, pace, timeoutUs }: AttackedCluster): readonly Fault[] {

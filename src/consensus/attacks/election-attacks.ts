@@ -4,7 +4,8 @@
 import type { Stream } from '../../base/random.ts';
 import type { Fault, When } from '../../kernel/plan.ts';
 import type { NodeId } from '../../protocol.ts';
-import { type AttackedCluster, moment, type PointName } from './attack.ts';
+import { type AttackedCluster, moment } from './attack.ts';
+import type { PointName } from './points.ts';
 
 /**
  * All messages to a candidate are delayed until the other nodes have moved on. It then receives its votes

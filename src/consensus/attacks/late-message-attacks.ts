@@ -5,7 +5,8 @@ import { at } from '../../base/assert.ts';
 import type { Stream } from '../../base/random.ts';
 import type { Fault, When } from '../../kernel/plan.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
-import { type AttackedCluster, moment, type PointName, quick, UNREAD } from './attack.ts';
+import { type AttackedCluster, moment, quick, UNREAD } from './attack.ts';
+import type { PointName } from './points.ts';
 
 /**
  * A node crashes right after it has sent something, and the messages arrive much later. Meanwhile, the node may have

@@ -5,7 +5,8 @@ import type { Stream } from '../../base/random.ts';
 import type { Fault, FaultAction, When } from '../../kernel/plan.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Request } from '../log/command.ts';
-import { type AttackedCluster, type PointName, quick } from './attack.ts';
+import { type AttackedCluster, quick } from './attack.ts';
+import type { PointName } from './points.ts';
 
 /**
  * A leader appends a membership change, and is immediately isolated with few other nodes or none. This lasts

@@ -4,7 +4,8 @@
 import type { Stream } from '../../base/random.ts';
 import type { Fault, Ppm, When } from '../../kernel/plan.ts';
 import type { NodeId } from '../../protocol.ts';
-import { type AttackedCluster, moment, type PointName } from './attack.ts';
+import { type AttackedCluster, moment } from './attack.ts';
+import type { PointName } from './points.ts';
 
 /** A leader is isolated and does not know it. Clients may still reach it, and its reads become stale. */
 export function leaderAlone(stream: Stream, { pace, timeoutUs }: AttackedCluster): readonly Fault[] {

@@ -3,7 +3,8 @@
  */
 import type { Stream } from '../../base/random.ts';
 import type { Fault, When } from '../../kernel/plan.ts';
-import { type AttackedCluster, moment, type PointName, quick } from './attack.ts';
+import { type AttackedCluster, moment, quick } from './attack.ts';
+import type { PointName } from './points.ts';
 
 /** A node crashes between writing a snapshot and trimming its log, or a leader crashes while it sends one. */
 export function snapshotCrash(stream: Stream, { pace, timeoutUs }: AttackedCluster): readonly Fault[] {

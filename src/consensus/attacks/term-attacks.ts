@@ -5,7 +5,8 @@
 import type { Stream } from '../../base/random.ts';
 import type { Fault, When } from '../../kernel/plan.ts';
 import type { Micros } from '../../protocol.ts';
-import { type AttackedCluster, moment, type PointName } from './attack.ts';
+import { type AttackedCluster, moment } from './attack.ts';
+import type { PointName } from './points.ts';
 
 /** A leader appends, is isolated with at most two followers, and crashes a little later: Fig. 8 (a). */
 export function leaderWithOneMate(stream: Stream, { pace, timeoutUs }: AttackedCluster): readonly Fault[] {

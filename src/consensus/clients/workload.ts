@@ -1,5 +1,5 @@
 /**
- * The requests of Raft's clients to the key-value store: operations with or without sessions, and all kinds
+ * The requests of clients to the key-value store: operations with or without sessions, and all kinds
  * of reads. Most writes add a unique text to the end of a value, so that a single read shows the order of many
  * writes. The script of the operator is in `operator.ts`.
  */
@@ -12,9 +12,9 @@ import type { ClientScript, Workload } from '../../kernel/workload.ts';
 import type { Answer } from '../../protocol.ts';
 import { type DocumentOf, parsedBy } from '../../system-interface/parse.ts';
 import type { Parsed } from '../../system-interface/system.ts';
-import { KnownValues } from './known-values.ts';
 import type { Operation, Request, SessionId } from '../log/command.ts';
-import type { RaftSettings } from '../log/settings.ts';
+import type { ConsensusSettings } from '../log/settings.ts';
+import { KnownValues } from './known-values.ts';
 import { operatorMix, operatorScript } from './operator.ts';
 import { drawnOperation } from './parse-command.ts';
 
@@ -64,7 +64,7 @@ const MOST_KEYS_READ = 10;
 /** During the chaos, they read only the first keys, which are used most. */
 const BUSY_KEYS = 3;
 
-export function raftWorkload(input: unknown, settings?: RaftSettings): Parsed<Workload> {
+export function keyValueWorkload(input: unknown, settings?: ConsensusSettings): Parsed<Workload> {
   const parsed = parseMix(input);
   if (!parsed.ok) return parsed;
   const { value: mix } = parsed;

@@ -1,12 +1,10 @@
-/**
- * Describes Raft's commands, entries and values.
- */
+/** Describes commands, log entries and values. */
 import { unreachable } from '../../base/assert.ts';
-import { describeConfiguration } from './words.ts';
 import { listOf } from '../../system-interface/words.ts';
 import type { Command, Operation, Request } from '../log/command.ts';
 import type { Entry } from '../log/entry.ts';
 import type { Value } from '../log/value.ts';
+import { describeConfiguration } from './words.ts';
 
 /** Returns text such as `put x=1`. The empty entry of a new leader is a `no-op`. */
 export function describeCommand(command: Command | Request | null): string {

@@ -33,3 +33,8 @@ export function describeMembership(configuration: Configuration, id: number): st
 export function describeSnapshot({ index, term }: EntryId): string {
   return `the snapshot up to index ${index} of term ${term}`;
 }
+
+/** `term 2, a vote for node 3` */
+export function describeHardState(term: number, votedFor: number | null): string {
+  return `term ${term}, ${votedFor === null ? 'no vote' : `a vote for node ${votedFor}`}`;
+}

@@ -1,7 +1,6 @@
 /**
  * The members of the cluster: Raft §6, dissertation ch. 4. A configuration is an entry of the log, and each
- * node uses the newest one in its log, committed or not. `rules/membership-rules.ts` decides which changes
- * are allowed, and `membership-changes.ts` carries them out.
+ * node uses the newest one in its log, committed or not. `membership-change.ts` says which changes are possible.
  */
 import { hashText, hashWords } from '../../base/digest.ts';
 import type { NodeId } from '../../protocol.ts';
@@ -25,7 +24,7 @@ export interface Adopted {
   /** The index of its entry in the log. 0 for the initial configuration. */
   readonly index: LogIndex;
   readonly configuration: Configuration;
-  /** The sets of voters in each of which a majority is needed. Computed once, by `rules.voterSets`. */
+  /** The sets of voters in each of which a majority is needed. They are computed once. */
   readonly voterSets: readonly (readonly NodeId[])[];
 }
 

@@ -1,4 +1,4 @@
-/** The key-value store: a map from keys to values. `sessions.ts` handles repeated operations. */
+/** The key-value store: a map from keys to values. It does not recognise repeated operations. */
 import { unreachable } from '../../base/assert.ts';
 import { hashText, hashWords } from '../../base/digest.ts';
 import type { Operation, Outcome } from './command.ts';

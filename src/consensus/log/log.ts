@@ -1,6 +1,6 @@
 /**
  * A node's log in memory. It contains the entries from `firstIndex` to `lastIndex`. Earlier ones have been
- * compacted into a snapshot. The log does not know leaders or commitment: `rules` decide what is appended or
+ * compacted into a snapshot. The log does not know leaders or commitment: the node decides what is appended or
  * removed. Entries are shared and never change.
  */
 import { assert, present } from '../../base/assert.ts';

@@ -1,10 +1,10 @@
 /**
- * The settings of Raft, with their ranges. They are fixed for a run, and come from a plan or are drawn from a
- * seed. Input is parsed in `systems/raft/`.
+ * The settings of a replicated log, with their ranges. They are fixed for a run, and come from a plan or are drawn
+ * from a seed. `plans/parse.ts` parses them from input.
  */
 import type { Micros, NodeId } from '../../protocol.ts';
 
-export interface RaftSettings {
+export interface ConsensusSettings {
   /**
    * A follower that has not heard from a leader for a time drawn from [electionTimeoutMinUs,
    * electionTimeoutMaxUs] becomes a candidate (Raft §5.2). Both are 1 to 3,600,000,000 microseconds. Typical
@@ -78,7 +78,7 @@ export interface RaftSettings {
 }
 
 /** Raft as in the paper. PreVote and CheckQuorum are off, because they come from the dissertation. */
-export const defaultSettings: RaftSettings = {
+export const defaultSettings: ConsensusSettings = {
   electionTimeoutMinUs: 150_000,
   electionTimeoutMaxUs: 300_000,
   heartbeatUs: 50_000,
@@ -108,7 +108,7 @@ export interface SettingsProblem {
 export const LONGEST_US = 3_600_000_000;
 
 type IntegerSetting = Exclude<
-  keyof RaftSettings,
+  keyof ConsensusSettings,
   'noOp' | 'preVote' | 'checkQuorum' | 'leaseReads' | 'voters' | 'learners'
 >;
 
@@ -133,7 +133,7 @@ export function rangeProblem(name: IntegerSetting): string {
 }
 
 /** All problems with `settings`. Empty if a cluster can run with them. */
-export function checkSettings(settings: RaftSettings): readonly SettingsProblem[] {
+export function checkSettings(settings: ConsensusSettings): readonly SettingsProblem[] {
   const problems: SettingsProblem[] = [];
   for (const [name, min, max] of settingRanges) {
     const value = settings[name] ?? min;
@@ -158,7 +158,7 @@ export function checkSettings(settings: RaftSettings): readonly SettingsProblem[
   return problems;
 }
 
-function checkLeases(settings: RaftSettings, problems: SettingsProblem[]): void {
+function checkLeases(settings: ConsensusSettings, problems: SettingsProblem[]): void {
   const { leaseReads, checkQuorum, maxClockDriftPpm } = settings;
   if (!leaseReads) return;
   if (maxClockDriftPpm === null) {
@@ -172,7 +172,7 @@ function checkLeases(settings: RaftSettings, problems: SettingsProblem[]): void 
   }
 }
 
-function checkMembers({ voters, learners }: RaftSettings, problems: SettingsProblem[]): void {
+function checkMembers({ voters, learners }: ConsensusSettings, problems: SettingsProblem[]): void {
   if (voters?.length === 0) {
     problems.push({ path: 'voters', problem: 'must not be empty: a cluster without voters cannot elect a leader' });
   }

@@ -1,7 +1,6 @@
 /**
  * A snapshot: the state machine's state after an entry, which replaces the log up to this entry (Raft §7). It
  * consists of pieces, and a chunk carries some of them. Snapshots are shared and never change.
- * `compaction.ts` takes them, `send-snapshot.ts` and `install-snapshot.ts` transfer them.
  */
 import { hashText, hashWords } from '../../base/digest.ts';
 import type { Micros } from '../../protocol.ts';

@@ -1,5 +1,5 @@
 /**
- * Adapts drawn settings of Raft to those that a user has fixed with `campaign --set`. Timeouts keep their
+ * Adapts drawn settings to those that a user has fixed with `campaign --set`. Timeouts keep their
  * proportions, and the settings that lease reads need are switched on. If the fixed settings contradict each
  * other, the result is invalid, and `parseSettings` says why.
  */
@@ -9,10 +9,10 @@ import type { Micros } from '../../protocol.ts';
 import { memberAt } from '../../system-interface/parse.ts';
 import type { DrawnSettings, FixedValues, WorldPace } from '../../system-interface/system.ts';
 import { MOST_DRIFT_PPM } from '../attacks/attacks.ts';
-import { LONGEST_US, type RaftSettings } from '../log/settings.ts';
+import { type ConsensusSettings, LONGEST_US } from '../log/settings.ts';
 import { typedSettings } from './parse.ts';
 
-type IsFixed = (name: keyof RaftSettings) => boolean;
+type IsFixed = (name: keyof ConsensusSettings) => boolean;
 
 export function adaptSettings({ settings: json, pace }: DrawnSettings, fixed: FixedValues): DrawnSettings {
   const given = membersOf(fixed['settings']);
@@ -28,12 +28,12 @@ export function adaptSettings({ settings: json, pace }: DrawnSettings, fixed: Fi
 }
 
 type Timeouts = Pick<
-  RaftSettings,
+  ConsensusSettings,
   'electionTimeoutMinUs' | 'electionTimeoutMaxUs' | 'heartbeatUs' | 'sessionTimeoutUs'
 >;
 
 /** Timeouts that are not fixed keep their drawn proportions to the fixed ones. */
-function adaptTimeouts(drawn: RaftSettings, wanted: RaftSettings, isFixed: IsFixed): Timeouts {
+function adaptTimeouts(drawn: ConsensusSettings, wanted: ConsensusSettings, isFixed: IsFixed): Timeouts {
   const timeout = (name: keyof Timeouts, reference: keyof Timeouts, referenceUs: Micros): Micros =>
     isFixed(name) ? wanted[name] : inProportion(drawn[name], drawn[reference], referenceUs);
   const electionTimeoutMinUs = isFixed('electionTimeoutMinUs')
@@ -52,7 +52,7 @@ function adaptTimeouts(drawn: RaftSettings, wanted: RaftSettings, isFixed: IsFix
  * Returns an `electionTimeoutMinUs` that fits a fixed heartbeat interval and a fixed `electionTimeoutMaxUs`,
  * if there is one.
  */
-function shortestTimeout(drawn: RaftSettings, wanted: RaftSettings, isFixed: IsFixed): Micros {
+function shortestTimeout(drawn: ConsensusSettings, wanted: ConsensusSettings, isFixed: IsFixed): Micros {
   const { electionTimeoutMinUs: drawnUs, electionTimeoutMaxUs, heartbeatUs } = drawn;
   const longestUs = isFixed('electionTimeoutMaxUs') ? wanted.electionTimeoutMaxUs : LONGEST_US;
   const usualUs = isFixed('electionTimeoutMaxUs') ? inProportion(drawnUs, electionTimeoutMaxUs, longestUs) : drawnUs;
@@ -65,13 +65,13 @@ function inProportion(us: Micros, referenceUs: Micros, wantedUs: Micros): Micros
   return referenceUs === wantedUs ? us : Math.max(1, Math.min(LONGEST_US, Math.floor((us * wantedUs) / referenceUs)));
 }
 
-type Leases = Pick<RaftSettings, 'leaseReads' | 'checkQuorum' | 'maxClockDriftPpm'>;
+type Leases = Pick<ConsensusSettings, 'leaseReads' | 'checkQuorum' | 'maxClockDriftPpm'>;
 
 /**
  * Lease reads are on if the user has fixed that, or wants clients to use them. They are off if the user has
  * switched off a setting that they need.
  */
-function adaptLeases(wanted: RaftSettings, isFixed: IsFixed, isAsked: boolean): Leases {
+function adaptLeases(wanted: ConsensusSettings, isFixed: IsFixed, isAsked: boolean): Leases {
   const isImpossible =
     (isFixed('checkQuorum') && !wanted.checkQuorum) ||
     (isFixed('maxClockDriftPpm') && wanted.maxClockDriftPpm === null);
@@ -87,7 +87,7 @@ function adaptLeases(wanted: RaftSettings, isFixed: IsFixed, isAsked: boolean): 
  * If the election timeout is shorter than the drawn one, the network and the disks become faster in
  * proportion. So the timeout lasts at least as many round trips as before (Raft §5.6).
  */
-function paceFor({ oneWayUs, syncUs }: WorldPace, drawn: RaftSettings, electionTimeoutMinUs: Micros): WorldPace {
+function paceFor({ oneWayUs, syncUs }: WorldPace, drawn: ConsensusSettings, electionTimeoutMinUs: Micros): WorldPace {
   const part = Math.min(1, electionTimeoutMinUs / drawn.electionTimeoutMinUs);
   return { oneWayUs: Math.max(1, Math.floor(oneWayUs * part)), syncUs: Math.max(1, Math.floor(syncUs * part)) };
 }

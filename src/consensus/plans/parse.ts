@@ -1,20 +1,14 @@
-/**
- * Parses Raft's settings, commands and journals from unknown input. Log entries are created anew, so that
- * their hashes are computed and not taken from the input.
- */
+/** Parses the settings and the commands of a plan from unknown input, and checks that its parts fit together. */
 import { z } from 'zod';
 import type { Json, Plan } from '../../kernel/plan.ts';
 import type { NodeId } from '../../protocol.ts';
-import { parsedBy, parsedEach } from '../../system-interface/parse.ts';
+import { parsedBy } from '../../system-interface/parse.ts';
 import type { Parsed, Problem } from '../../system-interface/system.ts';
-import type { Request } from '../log/command.ts';
-import { createEntry } from '../log/entry.ts';
-import type { JournalRecord } from '../../systems/raft/node/journal.ts';
-import { checkSettings, defaultSettings, type RaftSettings, rangeProblem } from '../log/settings.ts';
 import { operatorOperation } from '../clients/operator.ts';
-import { command, count, drawnOperation, position, request } from '../clients/parse-command.ts';
+import { drawnOperation, request } from '../clients/parse-command.ts';
 import { parseMix } from '../clients/workload.ts';
-import { WrittenJournal, type WrittenRecord } from '../../systems/raft/written-journal.ts';
+import type { Request } from '../log/command.ts';
+import { checkSettings, type ConsensusSettings, defaultSettings, rangeProblem } from '../log/settings.ts';
 
 const nodeList = z.array(z.int().min(1).max(1_000)).max(1_000);
 
@@ -43,22 +37,11 @@ const settings = z.strictObject({
 });
 
 /** Returns the settings if all types are right, even if values are invalid; otherwise null. */
-export function typedSettings(input: unknown): RaftSettings | null {
+export function typedSettings(input: unknown): ConsensusSettings | null {
   return settings.safeParse(input).data ?? null;
 }
 
-/** Journal records as people write them, without the hashes of entries. */
-const record = z.discriminatedUnion('type', [
-  z.strictObject({ type: z.literal('hardState'), term: count, votedFor: position.nullable() }),
-  z.strictObject({
-    type: z.literal('append'),
-    index: position,
-    entry: z.strictObject({ term: position, command: command.nullable() }),
-  }),
-  z.strictObject({ type: z.literal('truncate'), fromIndex: position }),
-]);
-
-export function parseSettings(input: unknown): Parsed<RaftSettings> {
+export function parseSettings(input: unknown): Parsed<ConsensusSettings> {
   const parsed = parsedBy(settings, input);
   if (!parsed.ok) return parsed;
   const problems = checkSettings(parsed.value);
@@ -77,8 +60,8 @@ export function parseOperation(input: unknown, by: 'client' | 'operator'): Parse
 }
 
 /** Finds members that are not nodes of the plan, and lease reads without leases. */
-export function checkPlan({ nodes, workload }: Plan, ofRaft: RaftSettings): readonly Problem[] {
-  const { voters, learners, leaseReads } = ofRaft;
+export function checkPlan({ nodes, workload }: Plan, parsedSettings: ConsensusSettings): readonly Problem[] {
+  const { voters, learners, leaseReads } = parsedSettings;
   const problems: Problem[] = [];
   const check = (list: readonly NodeId[], path: string): void => {
     for (const [i, node] of list.entries()) {
@@ -102,19 +85,4 @@ export function checkPlan({ nodes, workload }: Plan, ofRaft: RaftSettings): read
     problems.push({ path: `plan.workload.mix.reads[${lease}]`, problem, value: 'lease' });
   }
   return problems;
-}
-
-/** Parses the records, and checks that one node could have written them in this order. */
-export function parseJournal(input: readonly unknown[], nodes: readonly NodeId[]): Parsed<readonly JournalRecord[]> {
-  const journal = new WrittenJournal(nodes);
-  return parsedEach(input, parseRecord, (written) => journal.problem(written));
-}
-
-function parseRecord(input: unknown): Parsed<WrittenRecord> {
-  const parsed = parsedBy(record, input);
-  if (!parsed.ok) return parsed;
-  const { value: written } = parsed;
-  if (written.type !== 'append') return { ok: true, value: written };
-  const { index, entry } = written;
-  return { ok: true, value: { type: 'append', index, entry: createEntry(entry.term, entry.command) } };
 }

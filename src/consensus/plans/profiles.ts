@@ -54,25 +54,12 @@ import {
 } from '../attacks/read-attacks.ts';
 import { laggardCrash, laggards, snapshotCrash } from '../attacks/snapshot-attacks.ts';
 import { leaderWithOneMate } from '../attacks/term-attacks.ts';
-import type { RaftFeature } from '../../systems/raft/mutants/raft-variant.ts';
-import type { RaftSettings } from '../log/settings.ts';
-import type { Raft } from '../../systems/raft/node/state.ts';
 import type { OperatorMix } from '../clients/operator.ts';
+import { featuresExcept } from '../log/features.ts';
+import type { ConsensusSettings } from '../log/settings.ts';
+import type { ConsensusVocabulary } from '../vocabulary.ts';
 import { drawLeaseSettings, drawReadingMix, HANDOVERS, READING, withLeases } from './reading-swarm.ts';
 import { drawMix, drawSettings, paceAround, recoveryUs } from './swarm.ts';
-
-/** What runs of Raft can use in addition to elections and replication. */
-export const raftFeatures: readonly RaftFeature[] = [
-  'membership',
-  'learners',
-  'transfer',
-  'snapshots',
-  'sessions',
-  'reads',
-  'leases',
-  'preVote',
-  'checkQuorum',
-];
 
 /** Faults between clients and nodes. */
 const CLIENT_FAULTS: readonly FaultKind[] = ['client-loss', 'client-duplication', 'client-partition'];
@@ -116,7 +103,7 @@ const AIMED_FAULTS: readonly FaultKind[] = [
   'drift',
 ];
 
-export const raftProfiles: readonly Profile<Raft>[] = [
+export const consensusProfiles: readonly Profile<ConsensusVocabulary>[] = [
   {
     name: 'default',
     description:
@@ -228,7 +215,7 @@ export const raftProfiles: readonly Profile<Raft>[] = [
       ...CLIENT_FAULTS,
     ],
     always: ['attack', 'heavy-tail'],
-    features: raftFeatures.filter((feature) => feature !== 'sessions'),
+    features: featuresExcept('sessions'),
     attacksWith: ['crash', 'pause', 'partition', 'clog', 'fire-timer', 'drift'],
     chaos: [25, 60],
     swarm: {
@@ -265,7 +252,7 @@ export const raftProfiles: readonly Profile<Raft>[] = [
     sizes: [3, 3, 3, 5],
     faults: ['drift', 'duplication', 'heavy-tail'],
     always: ['attack'],
-    features: raftFeatures.filter((feature) => !['sessions', 'membership', 'learners'].includes(feature)),
+    features: featuresExcept('sessions', 'membership', 'learners'),
     attacksWith: ['partition', 'clog'],
     chaos: [15, 30],
     swarm: {
@@ -293,7 +280,7 @@ export const raftProfiles: readonly Profile<Raft>[] = [
     sizes: [3, 3, 5],
     faults: ['partition', 'slow-disk', 'loss'],
     always: ['attack', 'blocking-disk'],
-    features: raftFeatures.filter((feature) => feature !== 'sessions'),
+    features: featuresExcept('sessions'),
     attacksWith: ['blocking-disk', 'partition'],
     chaos: [25, 60],
     swarm: {
@@ -455,9 +442,7 @@ export const raftProfiles: readonly Profile<Raft>[] = [
     sizes: [3, 4, 5, 5],
     faults: ['crash', 'partition', 'one-way-cut', 'fire-timer', 'loss', 'duplication', 'heavy-tail'],
     always: ['attack'],
-    features: raftFeatures.filter(
-      (feature) => !['membership', 'learners', 'transfer', 'leases', 'preVote', 'checkQuorum'].includes(feature),
-    ),
+    features: featuresExcept('membership', 'learners', 'transfer', 'leases', 'preVote', 'checkQuorum'),
     attacksWith: ['crash', 'partition', 'one-way-cut', 'clog', 'fire-timer', 'drift'],
     chaos: [10, 25],
     swarm: {
@@ -482,7 +467,7 @@ export const raftProfiles: readonly Profile<Raft>[] = [
     sizes: [3, 3, 4, 5, 5, 7],
     faults: ['duplication', 'heavy-tail'],
     always: ['attack'],
-    features: raftFeatures.filter((feature) => !['membership', 'learners', 'transfer'].includes(feature)),
+    features: featuresExcept('membership', 'learners', 'transfer'),
     // Liveness under partitions is judged only after 40 election timeouts without a change of the links.
     attacksWith: ['one-way-cut'],
     chaos: [60, 80],
@@ -509,7 +494,7 @@ export const raftProfiles: readonly Profile<Raft>[] = [
     sizes: [3, 3, 3, 5],
     faults: [],
     always: ['attack'],
-    features: raftFeatures.filter((feature) => !['membership', 'learners'].includes(feature)),
+    features: featuresExcept('membership', 'learners'),
     attacksWith: ['crash', 'partition', 'fire-timer'],
     chaos: [25, 40],
     swarm: {
@@ -542,7 +527,7 @@ export const raftProfiles: readonly Profile<Raft>[] = [
 ];
 
 /** Creates the profile of a control: one kind of fault that Raft does not tolerate, and a few others. */
-function beyondModel(name: string, description: string, fault: FaultKind): Profile<Raft> {
+function beyondModel(name: string, description: string, fault: FaultKind): Profile<ConsensusVocabulary> {
   return {
     name,
     description,
@@ -563,7 +548,7 @@ const asInThePaper = { preVote: false, checkQuorum: false, leaseReads: false, ma
 function longTimeouts(
   stream: Stream,
   { oneWayUs, syncUs }: WorldPace,
-): Pick<RaftSettings, 'electionTimeoutMinUs' | 'electionTimeoutMaxUs' | 'heartbeatUs'> {
+): Pick<ConsensusSettings, 'electionTimeoutMinUs' | 'electionTimeoutMaxUs' | 'heartbeatUs'> {
   const electionTimeoutMinUs = Math.max(100_000, 40 * (2 * oneWayUs + syncUs));
   return {
     electionTimeoutMinUs,

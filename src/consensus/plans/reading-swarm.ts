@@ -4,14 +4,14 @@ import type { Json } from '../../kernel/plan.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Profile } from '../../system-interface/system.ts';
 import { MOST_DRIFT_PPM } from '../attacks/attacks.ts';
-import type { ReadWay } from '../log/command.ts';
-import type { RaftSettings } from '../log/settings.ts';
-import type { Raft } from '../../systems/raft/node/state.ts';
 import type { OperatorMix } from '../clients/operator.ts';
+import type { ReadWay } from '../log/command.ts';
+import type { ConsensusSettings } from '../log/settings.ts';
+import type { ConsensusVocabulary } from '../vocabulary.ts';
 import { drawMix, drawSettings, paceAround } from './swarm.ts';
 
 /** Clients that mostly read, often by lease. */
-export const READING: NonNullable<Profile<Raft>['swarm']> = {
+export const READING: NonNullable<Profile<ConsensusVocabulary>['swarm']> = {
   settings: (stream, pace, nodes, size) => drawLeaseSettings(stream, drawSettings(stream, pace, nodes, size)),
   mix: drawReadingMix,
   // If the leader does not answer, clients soon ask another node, because there may be a new leader.
@@ -55,7 +55,7 @@ export function drawReadingMix(
   stream: Stream,
   nodes: readonly NodeId[],
   size: number,
-  settings: RaftSettings,
+  settings: ConsensusSettings,
 ): { readonly [part: string]: Json } {
   return {
     ...drawMix(stream, nodes, size, settings),
@@ -69,12 +69,12 @@ export function drawReadingMix(
 }
 
 /** Half of the runs use leases. */
-export function drawLeaseSettings(stream: Stream, settings: RaftSettings): Json {
+export function drawLeaseSettings(stream: Stream, settings: ConsensusSettings): Json {
   return stream.chance(500_000) ? withLeases(stream, settings) : { ...settings };
 }
 
 /** The election timeouts of all nodes are similar, so that no node waits much longer than a lease lasts. */
-export function withLeases(stream: Stream, settings: RaftSettings): Json {
+export function withLeases(stream: Stream, settings: ConsensusSettings): Json {
   // A lease that lasts for many round trips can outlive the next leader's first writes.
   const longer = stream.pick([1, 4]);
   const electionTimeoutMinUs = longer * settings.electionTimeoutMinUs;

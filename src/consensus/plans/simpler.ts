@@ -1,19 +1,19 @@
 /**
- * Simplifies plans of Raft for shrinking: switches off features, resets settings to their defaults, and
+ * Simplifies plans for shrinking: switches off features, resets settings to their defaults, and
  * removes or renames nodes.
  */
 import { isPlain } from '../../base/equal.ts';
 import type { Json, Plan } from '../../kernel/plan.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Simplification } from '../../system-interface/system.ts';
-import { defaultSettings, type RaftSettings } from '../log/settings.ts';
+import { type ConsensusSettings, defaultSettings } from '../log/settings.ts';
 
 type Members = { readonly [name: string]: Json };
 
 /** Settings that are reset to their defaults unless the violation depends on them. */
 const USUAL = ['maxBatchEntries', 'maxBatchBytes', 'maxInFlight', 'snapshotChunkBytes', 'sessionTimeoutUs'] as const;
 
-export const raftSimplifications: readonly Simplification[] = [
+export const consensusSimplifications: readonly Simplification[] = [
   { name: 'no leases', apply: (plan) => without(plan, { leaseReads: false, maxClockDriftPpm: null }, 'lease') },
   { name: 'reads through the log', apply: (plan) => withMix(plan, { reads: ['log'] }) },
   { name: 'no sessions', apply: (plan) => withMix(plan, { sessions: false }) },
@@ -74,12 +74,12 @@ export function simplerCommands(command: Json): readonly Json[] {
   return typeof key === 'string' ? [...put, { ...members(command), key: 'x' }] : put;
 }
 
-function withSettings(plan: Plan, changed: Partial<RaftSettings>): Plan {
+function withSettings(plan: Plan, changed: Partial<ConsensusSettings>): Plan {
   return { ...plan, settings: { ...members(plan.settings), ...changed } };
 }
 
 /** Also removes the way of reading that does not work with the changed settings. */
-function without(plan: Plan, changed: Partial<RaftSettings>, way: string): Plan {
+function without(plan: Plan, changed: Partial<ConsensusSettings>, way: string): Plan {
   const { reads } = members(plan.workload.mix);
   const others = Array.isArray(reads) ? reads.filter((other: Json) => other !== way) : [];
   const mix =

@@ -1,19 +1,19 @@
 /**
- * Draws the settings of Raft, the requests of its clients and the pace of the operator. Attacks on critical
+ * Draws the settings of the nodes, the requests of the clients and the pace of the operator. Attacks on critical
  * moments are in `attacks/`. What single profiles draw differently is in `profiles.ts`.
  */
 import type { Stream } from '../../base/random.ts';
 import type { Json, Latency, OperatorSettings } from '../../kernel/plan.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import type { SystemSwarm, WorldPace } from '../../system-interface/system.ts';
-import { adaptSettings } from './adapt-settings.ts';
 import { allAttacks, drawAttacksOf, MOST_DRIFT_PPM } from '../attacks/attacks.ts';
-import type { ReadWay } from '../log/command.ts';
-import { defaultSettings, type RaftSettings } from '../log/settings.ts';
-import type { Raft } from '../../systems/raft/node/state.ts';
 import type { OperatorMix } from '../clients/operator.ts';
+import type { ReadWay } from '../log/command.ts';
+import { type ConsensusSettings, defaultSettings } from '../log/settings.ts';
+import type { ConsensusVocabulary } from '../vocabulary.ts';
+import { adaptSettings } from './adapt-settings.ts';
 
-export const raftSwarm: SystemSwarm<Raft> = {
+export const consensusSwarm: SystemSwarm<ConsensusVocabulary> = {
   nodes: drawNodes,
   settings: (stream, pace, nodes, size) => ({ ...drawSettings(stream, pace, nodes, size) }),
   mix: drawMix,
@@ -42,7 +42,7 @@ export const raftSwarm: SystemSwarm<Raft> = {
  * elections. Then no leader lasts longer than an election timeout, until the operator reaches one of them and
  * shuts that node down.
  */
-export function recoveryUs({ electionTimeoutMaxUs, preVote, checkQuorum, voters }: RaftSettings): Micros {
+export function recoveryUs({ electionTimeoutMaxUs, preVote, checkQuorum, voters }: ConsensusSettings): Micros {
   const isDisturbed = voters !== null && !(preVote && checkQuorum);
   return (isDisturbed ? 500 : 110) * electionTimeoutMaxUs;
 }
@@ -59,7 +59,12 @@ const MOST_NODES = 15;
  * Draws settings whose election timeout is much longer than the broadcast time (Raft §5.6): at least four
  * round trips with their syncs.
  */
-export function drawSettings(stream: Stream, pace: WorldPace, nodes: readonly NodeId[], size: number): RaftSettings {
+export function drawSettings(
+  stream: Stream,
+  pace: WorldPace,
+  nodes: readonly NodeId[],
+  size: number,
+): ConsensusSettings {
   const roundUs = 2 * pace.oneWayUs + pace.syncUs;
   const electionTimeoutMinUs = Math.max(20_000, roundUs * stream.pick([4, 6, 10]));
   const electionTimeoutMaxUs = Math.floor((electionTimeoutMinUs * stream.pick([15, 20, 30])) / 10);
@@ -90,7 +95,7 @@ const PAPER = { preVote: false, checkQuorum: false };
  * Half of the seeds use neither extension, as in the paper. With PreVote, elections are rarer, and so are the
  * bugs that they reveal.
  */
-const EXTENSIONS: readonly Pick<RaftSettings, 'preVote' | 'checkQuorum'>[] = [
+const EXTENSIONS: readonly Pick<ConsensusSettings, 'preVote' | 'checkQuorum'>[] = [
   PAPER,
   PAPER,
   PAPER,
@@ -103,7 +108,7 @@ export function drawMix(
   stream: Stream,
   nodes: readonly NodeId[],
   size: number,
-  settings: RaftSettings,
+  settings: ConsensusSettings,
 ): { readonly [part: string]: Json } {
   return {
     keys: stream.pick([1, 3, 10]),
@@ -151,7 +156,7 @@ export const OPERATORS: readonly OperatorMix['does'][] = [
   ['transfer', 'transfer', 'snapshot'],
 ];
 
-function drawOperator(stream: Stream, settings: RaftSettings): OperatorSettings | null {
+function drawOperator(stream: Stream, settings: ConsensusSettings): OperatorSettings | null {
   const isThere = stream.chance(600_000);
   const pace = paceAround(settings.electionTimeoutMaxUs * stream.pick([1, 3, 6]));
   return isThere ? { pace } : null;

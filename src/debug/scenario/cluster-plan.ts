@@ -19,7 +19,7 @@ import { parseCase } from '../../run/cases/case.ts';
 import { programVersion } from '../../run/version.ts';
 import type { Command } from '../../consensus/log/command.ts';
 import { ascending, type Configuration } from '../../consensus/log/configuration.ts';
-import { defaultSettings, type RaftSettings } from '../../consensus/log/settings.ts';
+import { defaultSettings, type ConsensusSettings } from '../../consensus/log/settings.ts';
 import type { Term } from '../../systems/raft/node/state.ts';
 import { raftSystem } from '../../systems/raft/system.ts';
 import type { Decisions } from './script.ts';
@@ -67,7 +67,7 @@ export interface ClusterOptions {
   /** The initial terms of nodes. Default: the last term in the node's log. */
   readonly terms?: { readonly [node: number]: Term };
   /** Settings of Raft that differ from the defaults. With scripted timers, no timeouts are needed here. */
-  readonly settings?: Partial<RaftSettings>;
+  readonly settings?: Partial<ConsensusSettings>;
   /**
    * `held`: messages arrive only when the script delivers them. `calm` (default): every message arrives after
    * `latencyMs`.

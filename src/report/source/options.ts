@@ -15,8 +15,9 @@ import {
 import type { Decisions } from '../../debug/scenario/script.ts';
 import { type Latency, NEVER_US, type Plan } from '../../kernel/plan.ts';
 import type { NodeId } from '../../protocol.ts';
-import { defaultSettings, type RaftSettings } from '../../consensus/log/settings.ts';
-import { parseJournal, parseSettings } from '../../consensus/plans/parse.ts';
+import { defaultSettings, type ConsensusSettings } from '../../consensus/log/settings.ts';
+import { parseSettings } from '../../consensus/plans/parse.ts';
+import { parseJournal } from '../../systems/raft/written-journal.ts';
 
 export type WrittenOptions =
   { readonly ok: true; readonly options: ClusterOptions } | { readonly ok: false; readonly reason: string };
@@ -67,9 +68,9 @@ function stepOf({ network, faults }: Plan): number | null {
 
 const LOGS =
   'its nodes start with journals that a script cannot describe (it can set a term, and a log that starts at index 1)';
-const MEMBERS: readonly (keyof RaftSettings)[] = ['voters', 'learners'];
+const MEMBERS: readonly (keyof ConsensusSettings)[] = ['voters', 'learners'];
 
-function membersOf({ nodes }: Plan, { voters, learners }: RaftSettings): Partial<ClusterOptions> {
+function membersOf({ nodes }: Plan, { voters, learners }: ConsensusSettings): Partial<ClusterOptions> {
   const others = nodes.filter((node) => !learners.includes(node));
   return {
     ...(voters === null || isEqual(voters, others) ? {} : { voters }),
@@ -77,7 +78,7 @@ function membersOf({ nodes }: Plan, { voters, learners }: RaftSettings): Partial
   };
 }
 
-function timersOf({ network }: Plan, settings: RaftSettings): Partial<ClusterOptions> {
+function timersOf({ network }: Plan, settings: ConsensusSettings): Partial<ClusterOptions> {
   const { electionTimeoutMinUs, electionTimeoutMaxUs } = settings;
   const isScripted = electionTimeoutMinUs === NEVER_US && electionTimeoutMaxUs === NEVER_US;
   if (isScripted === network.held) return {};
@@ -156,7 +157,7 @@ function contentOf(index: number, { term, command }: EntryContent): LogContent[n
   return isEqual(command, usual) ? term : { term, command };
 }
 
-function whatIsLost(plan: Plan, settings: RaftSettings, options: ClusterOptions): string | null {
+function whatIsLost(plan: Plan, settings: ConsensusSettings, options: ClusterOptions): string | null {
   const written = planOf(options, null);
   const { voters, learners } = settings;
   const others = plan.nodes.filter((node) => !learners.includes(node));
@@ -179,7 +180,7 @@ function whatIsLost(plan: Plan, settings: RaftSettings, options: ClusterOptions)
   return null;
 }
 
-function parsedSettings({ settings }: Plan): RaftSettings {
+function parsedSettings({ settings }: Plan): ConsensusSettings {
   const parsed = parseSettings(settings);
   return parsed.ok ? parsed.value : defaultSettings;
 }

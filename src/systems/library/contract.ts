@@ -1,6 +1,6 @@
 /** Describes the nodes of a library to checkers, goals, explanations and pictures. */
+import { requestView } from '../../consensus/describe/request-view.ts';
 import type { Meaning, NodeContract, StatePart } from '../../facts/contract.ts';
-import { raftContract } from '../raft/raft-contract.ts';
 import type { Hosted, HostedMessage } from './vocabulary.ts';
 
 const omits: readonly StatePart[] = ['progress'];
@@ -12,11 +12,9 @@ export const libraryContract: NodeContract<Hosted> = {
   logsConfigurations: false,
   record: (record) => record,
   message: meaningOf,
-  request: (command) => raftContract.request?.(command) ?? NO_REQUEST,
+  request: requestView,
   result: (result) => result,
 };
-
-const NO_REQUEST = { kind: 'operation', way: 'log', session: 0, sequence: 0, atLeast: 0, call: null } as const;
 
 const VOTE_REQUEST: Meaning = { type: 'voteRequest' };
 const PRE_VOTE_REFUSAL: Meaning = { type: 'preVoteRefusal' };

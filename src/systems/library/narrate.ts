@@ -1,7 +1,8 @@
 /** Describes what the nodes of a library do, in the words of Raft where they are the same. */
-import type { NodeId, Effect, NodeEvent } from '../../protocol.ts';
-import { raftNarrator } from '../raft/narrate.ts';
+import { describeAnswer, describeResult } from '../../consensus/describe/answers.ts';
 import { describeCommand } from '../../consensus/describe/narrate-words.ts';
+import { describeHardState, describeSnapshot } from '../../consensus/describe/words.ts';
+import type { Effect, NodeEvent } from '../../protocol.ts';
 import type { Narrator } from '../../system-interface/system.ts';
 import type { LibraryMessageType } from './library.ts';
 import type { Hosted, HostedChange, HostedMessage, HostedRecord, HostedState } from './vocabulary.ts';
@@ -11,7 +12,7 @@ export const libraryNarrator: Omit<Narrator<Hosted>, 'changes'> = {
   event: describeEvent,
   effect: describeEffect,
   command: describeCommand,
-  ...(raftNarrator.result === undefined ? {} : { result: raftNarrator.result }),
+  result: describeResult,
   record: describeRecord,
   state: describeState,
 };
@@ -60,7 +61,7 @@ function describeEffect(effect: Effect<Hosted>): string | null {
     case 'apply':
       return `applies entry ${effect.index} (${describeCommand(effect.command)})`;
     case 'reply':
-      return raftNarrator.effect(effect);
+      return describeAnswer(effect.request, effect.answer);
     case 'persist':
     case 'resume':
     case 'setTimer':
@@ -107,20 +108,16 @@ function describeRecord({ records }: HostedRecord): string {
 function describeChange(change: HostedChange): string {
   switch (change.type) {
     case 'hardState':
-      return `${describeVote(change.term, change.votedFor)}, committed up to index ${change.commit}`;
+      return `${describeHardState(change.term, change.votedFor)}, committed up to index ${change.commit}`;
     case 'append':
       return `entry ${change.index}: term ${change.entry.term}, ${describeCommand(change.entry.command)}`;
     case 'truncate':
       return `log truncated from index ${change.fromIndex}`;
     case 'snapshot':
-      return `the snapshot up to index ${change.snapshot.index} of term ${change.snapshot.term}`;
+      return describeSnapshot(change.snapshot);
     case 'value':
       return `${change.key} = ${change.value}`;
   }
-}
-
-function describeVote(term: number, votedFor: NodeId | null): string {
-  return `term ${term}, ${votedFor === null ? 'no vote' : `a vote for node ${votedFor}`}`;
 }
 
 function describeState({
@@ -133,8 +130,9 @@ function describeState({
   lastApplied,
   lines,
 }: HostedState): readonly string[] {
+  const knownLeader = leader === null ? 'knows no leader' : `leader: node ${leader}`;
   return [
-    `${role} of ${describeVote(currentTerm, votedFor)}, ${leader === null ? 'knows no leader' : `leader: node ${leader}`}`,
+    `${role} of ${describeHardState(currentTerm, votedFor)}, ${knownLeader}`,
     `log: ${log.lastIndex < log.firstIndex ? 'empty' : `entries ${log.firstIndex} to ${log.lastIndex}`}`,
     `committed up to index ${commitIndex}, applied up to index ${lastApplied}`,
     ...lines,

@@ -1,29 +1,16 @@
-/**
- * The moments at which a fault can be triggered. They have the names of Raft's, so that its attacks apply to every
- * library.
- */
+/** Says which effects of a library's node are the moments at which a fault can be triggered. */
+import { type ConsensusPoints, pointsOf } from '../../consensus/attacks/points.ts';
 import type { Point } from '../../kernel/triggers.ts';
-import type { Effect } from '../../protocol.ts';
-import type { raftPoints } from '../raft/points.ts';
 import type { Hosted, HostedChange, HostedMessage, HostedState } from './vocabulary.ts';
 
-type HostedEffect = Effect<Hosted>;
-type Matches<E> = (effect: E, node: HostedState) => boolean;
-
-function point<E extends HostedEffect>(effect: E['type'], matches: Matches<E>): Point {
-  const asked: { readonly effect: E['type']; matches(effect: E, node: HostedState): boolean } = { effect, matches };
-  return asked;
-}
+const point = pointsOf<Hosted>();
 
 const writes = (matches: (change: HostedChange, node: HostedState) => boolean): Point =>
-  point<HostedEffect & { readonly type: 'persist' }>('persist', ({ delta }, node) =>
-    delta.some(({ records }) => records.some((change) => matches(change, node))),
-  );
+  point('persist', ({ delta }, node) => delta.some(({ records }) => records.some((change) => matches(change, node))));
 
-const sends = (matches: (message: HostedMessage) => boolean): Point =>
-  point<HostedEffect & { readonly type: 'send' }>('send', ({ message }) => matches(message));
+const sends = (matches: (message: HostedMessage) => boolean): Point => point('send', ({ message }) => matches(message));
 
-export const libraryPoints: { readonly [name in keyof typeof raftPoints]: Point } = {
+export const libraryPoints: ConsensusPoints = {
   'grants-vote': writes(
     (change, { id }) => change.type === 'hardState' && change.votedFor !== null && change.votedFor !== id,
   ),
@@ -31,10 +18,7 @@ export const libraryPoints: { readonly [name in keyof typeof raftPoints]: Point 
     (change, { id, role }) => role === 'candidate' && change.type === 'hardState' && change.votedFor === id,
   ),
   /** The host requests this effect for each new leader. */
-  'becomes-leader': point<HostedEffect & { readonly type: 'cancelTimer' }>(
-    'cancelTimer',
-    ({ timer }, { role }) => timer === 'election' && role === 'leader',
-  ),
+  'becomes-leader': point('cancelTimer', ({ timer }, { role }) => timer === 'election' && role === 'leader'),
   'leader-appends': writes(({ type }, { role }) => type === 'append' && role === 'leader'),
   'follower-appends': writes(({ type }, { role }) => type === 'append' && role !== 'leader'),
   'truncates': writes(({ type }) => type === 'truncate'),
@@ -49,5 +33,5 @@ export const libraryPoints: { readonly [name in keyof typeof raftPoints]: Point 
   'hands-over': sends(({ type }) => type === 'timeoutNow'),
   'acknowledges': sends(({ type, matchIndex }) => type === 'appendEntriesReply' && matchIndex >= 0),
   'writes': writes(() => true),
-  'leader-commits': point<HostedEffect & { readonly type: 'apply' }>('apply', (_effect, { role }) => role === 'leader'),
+  'leader-commits': point('apply', (_effect, { role }) => role === 'leader'),
 };

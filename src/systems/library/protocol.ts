@@ -1,19 +1,18 @@
 /** Makes the protocol of a system under test from a Raft library. */
-import type { Sink } from '../../base/digest.ts';
-import { hashText } from '../../base/digest.ts';
+import { hashText, type Sink } from '../../base/digest.ts';
+import type { ConsensusSettings } from '../../consensus/log/settings.ts';
 import type { Protocol } from '../../protocol.ts';
-import type { RaftSettings } from '../../consensus/log/settings.ts';
 import { withRightWord } from './check-definition.ts';
 import { digestBody } from './host/digest-body.ts';
 import { HostedNode } from './host/hosted-node.ts';
-import type { RaftLibrary } from './library.ts';
 import { Proposals } from './host/proposals.ts';
 import { recover } from './host/recovery.ts';
+import type { RaftLibrary } from './library.ts';
 import type { Hosted, HostedChange, HostedMessage, HostedRecord } from './vocabulary.ts';
 
 export function protocolOf(library: RaftLibrary): Protocol<Hosted> {
   /** Each run parses its settings anew, so they identify it. */
-  const runs = new WeakMap<RaftSettings, Proposals>();
+  const runs = new WeakMap<ConsensusSettings, Proposals>();
   return {
     boot(context) {
       const recovered = recover(context.recovered);

@@ -2,8 +2,8 @@
  * The settings of Raft as a library uses them, which counts in ticks. A follower waits between one and two election
  * timeouts, as in most libraries.
  */
+import type { ConsensusSettings } from '../../consensus/log/settings.ts';
 import type { Timing } from '../../facts/inspect.ts';
-import type { RaftSettings } from '../../consensus/log/settings.ts';
 import type { LibraryFeature, LibrarySettings, RaftLibrary } from './library.ts';
 
 const ELECTION_TICKS = 10;
@@ -12,9 +12,9 @@ const LONG_TIMEOUT_US = 4_000_000;
 
 /** Changes drawn settings to the closest ones that the library can use. */
 export function fitSettings(
-  settings: RaftSettings,
+  settings: ConsensusSettings,
   { features = [], fixed = {}, shortestElectionTimeoutUs = 0 }: Omit<RaftLibrary, 'start'>,
-): RaftSettings {
+): ConsensusSettings {
   const drawnTickUs = Math.ceil(settings.electionTimeoutMinUs / ELECTION_TICKS);
   const tickUs = Math.max(drawnTickUs, Math.ceil(shortestElectionTimeoutUs / ELECTION_TICKS));
   const electionTimeoutMinUs = ELECTION_TICKS * tickUs;
@@ -40,7 +40,7 @@ export function hasMembership(features: readonly LibraryFeature[]): boolean {
   return features.includes('membership') || features.includes('joint-changes');
 }
 
-export function librarySettings(settings: RaftSettings): LibrarySettings {
+export function librarySettings(settings: ConsensusSettings): LibrarySettings {
   const { electionTimeoutMinUs, heartbeatUs, preVote, checkQuorum, leaseReads, maxInFlight, maxBatchBytes } = settings;
   const tickUs = Math.max(1, Math.floor(electionTimeoutMinUs / ELECTION_TICKS));
   return {
@@ -57,7 +57,7 @@ export function librarySettings(settings: RaftSettings): LibrarySettings {
 
 /** A library reacts at its ticks, so everything can take a tick longer. */
 export function libraryTiming(
-  settings: RaftSettings,
+  settings: ConsensusSettings,
   { leaderWithinTimeouts = 0 }: Pick<RaftLibrary, 'leaderWithinTimeouts'>,
 ): Timing {
   const { tickUs, electionTicks, heartbeatTicks, preVote, checkQuorum } = librarySettings(settings);

@@ -1,13 +1,13 @@
 /**
- * Draws random plans for a library: those of Raft, limited to what the library can do. The profiles keep their names
+ * Draws random plans for a library: those of `consensus/plans/`, limited to what the library can do. The profiles keep their names
  * and their faults.
  */
 import { isPlain } from '../../base/equal.ts';
-import type { Json } from '../../kernel/plan.ts';
-import type { RaftSettings } from '../../consensus/log/settings.ts';
+import type { ConsensusSettings } from '../../consensus/log/settings.ts';
 import { typedSettings } from '../../consensus/plans/parse.ts';
-import { raftProfiles } from '../../consensus/plans/profiles.ts';
-import { raftSwarm } from '../../consensus/plans/swarm.ts';
+import { consensusProfiles } from '../../consensus/plans/profiles.ts';
+import { consensusSwarm } from '../../consensus/plans/swarm.ts';
+import type { Json } from '../../kernel/plan.ts';
 import type { Profile, SystemSwarm } from '../../system-interface/system.ts';
 import type { LibraryFeature, RaftLibrary } from './library.ts';
 import { fitSettings, hasMembership } from './settings.ts';
@@ -35,7 +35,7 @@ export function libraryProfiles(definition: Definition): readonly Profile<Hosted
   const { features = [], leaderWithinTimeouts = 0 } = definition;
   const isPossible = (name: string): boolean => !WITHOUT.includes(name) && (NEEDS[name]?.(features) ?? true);
   const promised = leaderWithinTimeouts === 0 ? [] : INTERRUPTIONS;
-  return raftProfiles
+  return consensusProfiles
     .filter(({ name }) => isPossible(name))
     .map(({ features: _features, ...profile }) => {
       const { mix, swarm } = profile;
@@ -48,7 +48,7 @@ export function libraryProfiles(definition: Definition): readonly Profile<Hosted
 }
 
 export function librarySwarm(definition: Definition): SystemSwarm<Hosted> {
-  return { ...raftSwarm, ...limited(raftSwarm, definition) };
+  return { ...consensusSwarm, ...limited(consensusSwarm, definition) };
 }
 
 /** Limits the functions that a swarm has. Without membership changes, all nodes of a plan are voters from the start. */
@@ -100,7 +100,12 @@ function limitOperator(drawn: Json | undefined, nodes: readonly number[], defini
   return { voters, does: chosen.length === 0 ? possible : chosen };
 }
 
-function limitMix(mix: Json, nodes: readonly number[], { leaseReads }: RaftSettings, definition: Definition): Json {
+function limitMix(
+  mix: Json,
+  nodes: readonly number[],
+  { leaseReads }: ConsensusSettings,
+  definition: Definition,
+): Json {
   const { features = [] } = definition;
   const drawn = isPlain(mix) ? mix : {};
   const reads = Array.isArray(drawn['reads']) ? drawn['reads'] : [];

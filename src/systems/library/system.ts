@@ -1,7 +1,7 @@
 /** Makes a system under test from a Raft library. docs/guides/libraries.md shows how. */
 import { defineConsensusSystem } from '../../consensus/define.ts';
 import { checkPlan, parseCommand, parseOperation, parseSettings } from '../../consensus/plans/parse.ts';
-import { raftSimplifications, renamedPlan, simplerCommands, withoutNode } from '../../consensus/plans/simpler.ts';
+import { consensusSimplifications, renamedPlan, simplerCommands, withoutNode } from '../../consensus/plans/simpler.ts';
 import type { System } from '../../system-interface/system.ts';
 import { checkDefinition } from './check-definition.ts';
 import { libraryContract } from './contract.ts';
@@ -48,7 +48,7 @@ export function raftLibrary<Body>(library: RaftLibrary<Body>): System {
           },
     swarm: librarySwarm(library),
     profiles: libraryProfiles(library),
-    simplifications: raftSimplifications,
+    simplifications: consensusSimplifications,
     without: withoutNode,
     renamed: renamedPlan,
     simplerCommands,

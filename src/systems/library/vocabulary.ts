@@ -2,12 +2,12 @@
  * The types of a Raft library as a system under test. Messages and records have the names of the paper, so that
  * reports, attacks and checkers treat all libraries alike.
  */
-import type { Configuration, NodeState } from '../../facts/contract.ts';
-import type { Effect, NodeEvent, NodeId } from '../../protocol.ts';
 import type { Command, Request, Result } from '../../consensus/log/command.ts';
 import type { Entry } from '../../consensus/log/entry.ts';
 import type { Log } from '../../consensus/log/log.ts';
-import type { RaftSettings } from '../../consensus/log/settings.ts';
+import type { ConsensusSettings } from '../../consensus/log/settings.ts';
+import type { Configuration, NodeState } from '../../facts/contract.ts';
+import type { Effect, NodeEvent, NodeId } from '../../protocol.ts';
 import type { LibraryMessageType, LibrarySnapshot } from './library.ts';
 
 export interface Hosted {
@@ -17,7 +17,7 @@ export interface Hosted {
   readonly command: Command | Request | null;
   readonly result: Result;
   readonly signal: HostedSignal;
-  readonly settings: RaftSettings;
+  readonly settings: ConsensusSettings;
 }
 
 export type HostedEffect = Effect<Hosted>;

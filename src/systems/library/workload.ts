@@ -1,16 +1,16 @@
-/** The requests of clients: those of Raft. Without ReadIndex, tests after the heal read through the log. */
+/** The requests of a library's clients. Without ReadIndex, tests after the heal read through the log. */
+import { keyValueWorkload } from '../../consensus/clients/workload.ts';
+import type { ConsensusSettings } from '../../consensus/log/settings.ts';
 import type { Workload } from '../../kernel/workload.ts';
-import type { RaftSettings } from '../../consensus/log/settings.ts';
-import { raftWorkload } from '../../consensus/clients/workload.ts';
 import type { Parsed } from '../../system-interface/system.ts';
 import type { LibraryFeature } from './library.ts';
 
 export function libraryWorkload(
   mix: unknown,
-  settings: RaftSettings | undefined,
+  settings: ConsensusSettings | undefined,
   features: readonly LibraryFeature[],
 ): Parsed<Workload> {
-  const parsed = raftWorkload(mix, settings);
+  const parsed = keyValueWorkload(mix, settings);
   if (!parsed.ok || canRead(features)) return parsed;
   return { ok: true, value: { ...parsed.value, probes: PROBES, reads: () => [] } };
 }

@@ -1,17 +1,17 @@
 /**
  * Describes what Raft nodes do, for timelines and explanations: clauses that start with a verb and follow the
- * node's name. What a step has changed in a node is described by `consensus/changes.ts`.
+ * node's name. What a step has changed in a node is described by `consensus/describe/changes.ts`.
  */
 import { unreachable } from '../../base/assert.ts';
-import type { Answer, Effect, NodeEvent, NodeId } from '../../protocol.ts';
-import { describeSnapshot } from '../../consensus/describe/words.ts';
+import { describeAnswer, describeResult } from '../../consensus/describe/answers.ts';
+import { describeCommand, describeEntry } from '../../consensus/describe/narrate-words.ts';
+import { describeHardState, describeSnapshot } from '../../consensus/describe/words.ts';
+import type { Effect, NodeEvent } from '../../protocol.ts';
 import type { Narrator } from '../../system-interface/system.ts';
 import { describeMessage, describeReceived, describeSend } from './narrate-messages.ts';
 import { describeState } from './narrate-state.ts';
-import { inWords, describeCommand, describeEntry } from '../../consensus/describe/narrate-words.ts';
-import type { Outcome, Result } from '../../consensus/log/command.ts';
 import type { JournalRecord } from './node/journal.ts';
-import type { Raft, Signal, Term } from './node/state.ts';
+import type { Raft, Signal } from './node/state.ts';
 
 export const raftNarrator: Omit<Narrator<Raft>, 'changes'> = {
   message: describeMessage,
@@ -85,31 +85,6 @@ function describeEffect(effect: Effect<Raft>): string | null {
   }
 }
 
-function describeAnswer(request: number, answer: Answer<Result>): string {
-  switch (answer.type) {
-    case 'ok':
-      return `answers request ${request} (${describeResult(answer.result)})`;
-    case 'redirect':
-      return answer.to === undefined
-        ? `rejects request ${request} because it knows no leader`
-        : `redirects request ${request} to node ${answer.to}`;
-    case 'fail':
-      return `rejects request ${request} (${answer.reason.replaceAll('-', ' ')})`;
-    case 'unknown':
-      return `answers request ${request} (outcome unknown)`;
-    default:
-      return unreachable(answer);
-  }
-}
-
-function describeResult({ index, value }: Result): string {
-  return value === null ? `done at index ${index}` : `${describeOutcome(value)} at index ${index}`;
-}
-
-function describeOutcome(value: Exclude<Outcome, null>): string {
-  return typeof value === 'boolean' ? (value ? 'set' : 'not set') : inWords(value);
-}
-
 function describeRecord(record: JournalRecord): string {
   switch (record.type) {
     case 'hardState':
@@ -128,8 +103,4 @@ function describeRecord(record: JournalRecord): string {
     default:
       return unreachable(record);
   }
-}
-
-function describeHardState(term: Term, votedFor: NodeId | null): string {
-  return `term ${term}, ${votedFor === null ? 'no vote' : `a vote for node ${votedFor}`}`;
 }

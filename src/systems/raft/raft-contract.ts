@@ -3,10 +3,8 @@
  * contract are those of a Raft node, so a node's state and its records are described by themselves.
  */
 import { unreachable } from '../../base/assert.ts';
-import type { Meaning, NodeContract, RequestView } from '../../facts/contract.ts';
-import type { AskedKind, Wanted } from '../../facts/views.ts';
-import type { Call } from '../../history/judge/models.ts';
-import type { Operation } from '../../consensus/log/command.ts';
+import { requestView } from '../../consensus/describe/request-view.ts';
+import type { Meaning, NodeContract } from '../../facts/contract.ts';
 import type { Message } from './node/messages.ts';
 import type { Raft } from './node/state.ts';
 
@@ -15,7 +13,7 @@ export const raftContract: NodeContract<Raft> = {
   view: (state) => state,
   record: (record) => record,
   message: meaningOf,
-  request: requestOf,
+  request: requestView,
   result: (result) => result,
   showsReadIndexes: true,
 };
@@ -51,67 +49,5 @@ function meaningOf(message: Message): Meaning | null {
       return null;
     default:
       return unreachable(message);
-  }
-}
-
-function requestOf(command: Raft['command']): RequestView {
-  if (command === null) return viaLog('operation', null, null);
-  switch (command.type) {
-    case 'get':
-    case 'put':
-    case 'append':
-    case 'delete':
-    case 'compareAndSet':
-      return viaLog('operation', callOf(command), null);
-    case 'inSession': {
-      const { session, sequence, operation } = command;
-      return { kind: 'operation', way: 'log', session, sequence, atLeast: 0, call: callOf(operation), wanted: null };
-    }
-    case 'read': {
-      const { way, atLeast, key } = command;
-      return { kind: 'read', way, session: 0, sequence: 0, atLeast, call: { type: 'read', key }, wanted: null };
-    }
-    case 'openSession':
-      return viaLog('openSession', null, null);
-    case 'takeSnapshot':
-      return viaLog('snapshot', null, null);
-    case 'transferLeadership':
-      return viaLog('transfer', null, { type: 'leader', node: command.to });
-    case 'addLearner':
-      return viaLog('change', null, { type: 'member', node: command.node });
-    case 'addVoter':
-    case 'promoteLearner':
-      return viaLog('change', null, { type: 'voter', node: command.node });
-    case 'removeNode':
-      return viaLog('change', null, { type: 'removed', node: command.node });
-    case 'changeVoters':
-      return viaLog('change', null, { type: 'voters', voters: command.voters });
-    case 'configuration':
-      return viaLog('change', null, null);
-    default:
-      return unreachable(command);
-  }
-}
-
-function viaLog(kind: AskedKind, call: Call | null, wanted: Wanted | null): RequestView {
-  return { kind, way: 'log', session: 0, sequence: 0, atLeast: 0, call, wanted };
-}
-
-/** The operation on the key-value store as a history records it. */
-function callOf(operation: Operation): Call {
-  switch (operation.type) {
-    case 'get':
-      return { type: 'read', key: operation.key };
-    case 'put':
-      return { type: 'write', key: operation.key, value: operation.value };
-    case 'append':
-    case 'delete':
-      return operation;
-    case 'compareAndSet': {
-      const { key, expected, value } = operation;
-      return { type: 'cas', key, expected, value };
-    }
-    default:
-      return unreachable(operation);
   }
 }

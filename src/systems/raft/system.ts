@@ -1,22 +1,24 @@
 /**
  * Defines Raft as a system under test.
  */
+import { keyValueWorkload } from '../../consensus/clients/workload.ts';
 import { defineConsensusSystem } from '../../consensus/define.ts';
+import { consensusFeatures } from '../../consensus/log/features.ts';
+import { checkPlan, parseCommand, parseOperation, parseSettings } from '../../consensus/plans/parse.ts';
+import { consensusProfiles } from '../../consensus/plans/profiles.ts';
+import { consensusSimplifications, renamedPlan, simplerCommands, withoutNode } from '../../consensus/plans/simpler.ts';
+import { consensusSwarm } from '../../consensus/plans/swarm.ts';
 import type { System } from '../../system-interface/system.ts';
 import { corruptRecord } from './corrupt.ts';
 import { raftNarrator } from './narrate.ts';
 import { createRaft } from './node/node.ts';
 import { rules } from './node/rules.ts';
 import type { Raft } from './node/state.ts';
-import { checkPlan, parseCommand, parseJournal, parseOperation, parseSettings } from '../../consensus/plans/parse.ts';
 import { raftPoints } from './points.ts';
-import { raftFeatures, raftProfiles } from '../../consensus/plans/profiles.ts';
 import { raftContract } from './raft-contract.ts';
 import { raftControls } from './raft-controls.ts';
 import { raftLeftOut, raftMutants } from './raft-mutants.ts';
-import { raftSimplifications, renamedPlan, simplerCommands, withoutNode } from '../../consensus/plans/simpler.ts';
-import { raftSwarm } from '../../consensus/plans/swarm.ts';
-import { raftWorkload } from '../../consensus/clients/workload.ts';
+import { parseJournal } from './written-journal.ts';
 
 export const raftSystem: System = defineConsensusSystem<Raft>({
   name: 'raft',
@@ -26,7 +28,7 @@ export const raftSystem: System = defineConsensusSystem<Raft>({
   mutants: raftMutants,
   controls: raftControls,
   leftOut: raftLeftOut,
-  workload: raftWorkload,
+  workload: keyValueWorkload,
   points: raftPoints,
   messages: [
     'requestVote',
@@ -48,10 +50,10 @@ export const raftSystem: System = defineConsensusSystem<Raft>({
   checkPlan,
   parseJournal,
   corrupt: corruptRecord,
-  swarm: raftSwarm,
-  profiles: raftProfiles,
-  features: raftFeatures,
-  simplifications: raftSimplifications,
+  swarm: consensusSwarm,
+  profiles: consensusProfiles,
+  features: consensusFeatures,
+  simplifications: consensusSimplifications,
   without: withoutNode,
   renamed: renamedPlan,
   simplerCommands,

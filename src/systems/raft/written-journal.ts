@@ -1,22 +1,53 @@
 /**
- * Checks a journal that a person has written, record by record, for whether a Raft node could have written
+ * Parses a journal that a person has written, and checks record by record whether a Raft node could have written
  * it. Terms never decrease, a node votes once in a term, the log has no gaps, no entry has a higher term than
  * the node, and all members are nodes of the plan.
  */
+import { z } from 'zod';
 import { unreachable } from '../../base/assert.ts';
-import type { NodeId } from '../../protocol.ts';
-import type { Problem } from '../../system-interface/system.ts';
+import { command, count, position } from '../../consensus/clients/parse-command.ts';
 import type { ConfigurationCommand } from '../../consensus/log/command.ts';
+import { createEntry } from '../../consensus/log/entry.ts';
+import type { NodeId } from '../../protocol.ts';
+import { parsedBy, parsedEach } from '../../system-interface/parse.ts';
+import type { Parsed, Problem } from '../../system-interface/system.ts';
 import type { JournalRecord } from './node/journal.ts';
 
 /** The records that such a journal can contain. It starts with an empty log, so it has no snapshots. */
-export type WrittenRecord = Exclude<JournalRecord, { readonly type: 'snapshot' | 'checkpoint' }>;
+type WrittenRecord = Exclude<JournalRecord, { readonly type: 'snapshot' | 'checkpoint' }>;
 
 type HardState = JournalRecord & { readonly type: 'hardState' };
 type Append = JournalRecord & { readonly type: 'append' };
 type Truncate = JournalRecord & { readonly type: 'truncate' };
 
-export class WrittenJournal {
+/** Journal records as people write them, without the hashes of entries. */
+const recordSchema = z.discriminatedUnion('type', [
+  z.strictObject({ type: z.literal('hardState'), term: count, votedFor: position.nullable() }),
+  z.strictObject({
+    type: z.literal('append'),
+    index: position,
+    entry: z.strictObject({ term: position, command: command.nullable() }),
+  }),
+  z.strictObject({ type: z.literal('truncate'), fromIndex: position }),
+]);
+
+/** Parses the records, and checks that one node could have written them in this order. */
+export function parseJournal(input: readonly unknown[], nodes: readonly NodeId[]): Parsed<readonly JournalRecord[]> {
+  const journal = new WrittenJournal(nodes);
+  return parsedEach(input, parseRecord, (written) => journal.problem(written));
+}
+
+/** Creates entries anew, so that their hashes are computed and not taken from the input. */
+function parseRecord(input: unknown): Parsed<WrittenRecord> {
+  const parsed = parsedBy(recordSchema, input);
+  if (!parsed.ok) return parsed;
+  const { value: written } = parsed;
+  if (written.type !== 'append') return { ok: true, value: written };
+  const { index, entry } = written;
+  return { ok: true, value: { type: 'append', index, entry: createEntry(entry.term, entry.command) } };
+}
+
+class WrittenJournal {
   private readonly nodes: readonly NodeId[];
   private term = 0;
   private votedFor: NodeId | null = null;

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { ListedCampaign } from '../../../src/report/campaigns/campaigns-text.ts';
-import { raftProfiles } from '../../../src/consensus/plans/profiles.ts';
+import { consensusProfiles } from '../../../src/consensus/plans/profiles.ts';
 import { folder } from '../../support/folder.ts';
 import { killed } from '../../support/killing.ts';
 import { recorder } from '../../support/on-violation.ts';
@@ -36,7 +36,7 @@ test('the profiles take turns, a new violation is reported once, and the campaig
   expect(first.stdout).toMatch(
     /^campaign 1, default: 1 seed \(0 to 0\): NEW VIOLATION; ran [^]*\ncampaign 2, attacks: \d seeds? \(0 to \d\): [^]*\ncampaign 3, calm: 4 seeds \(0 to 3\): /m,
   );
-  const names = raftProfiles.filter(({ beyondModel }) => beyondModel !== true).map(({ name }) => name);
+  const names = consensusProfiles.filter(({ beyondModel }) => beyondModel !== true).map(({ name }) => name);
   await runRounds(names.length + 1, out, ...args);
   const all = await rounds(out);
   expect(new Set(all.map(({ profile }) => profile))).toEqual(new Set(names));

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { checkSettings, defaultSettings, type RaftSettings } from '../../../src/consensus/log/settings.ts';
+import { checkSettings, defaultSettings, type ConsensusSettings } from '../../../src/consensus/log/settings.ts';
 
 test('the default settings work', () => {
   expect(checkSettings(defaultSettings)).toEqual([]);
 });
 
-test.each<[Partial<RaftSettings>, string]>([
+test.each<[Partial<ConsensusSettings>, string]>([
   [{ electionTimeoutMaxUs: 100_000 }, 'electionTimeoutMaxUs'],
   [{ electionTimeoutMinUs: 50_000 }, 'heartbeatUs'],
   [{ heartbeatUs: 150_000 }, 'heartbeatUs'],
@@ -39,7 +39,7 @@ test('equal bounds of the election timeout are allowed: Fig. 16 has such a row',
   expect(checkSettings({ ...defaultSettings, electionTimeoutMaxUs: 150_000 })).toEqual([]);
 });
 
-test.each<Partial<RaftSettings>>([
+test.each<Partial<ConsensusSettings>>([
   { leaseReads: true, checkQuorum: true, maxClockDriftPpm: 500 },
   { voters: [1, 2, 3], learners: [4] },
   { snapshotEntries: 1, snapshotChunkBytes: 1 },

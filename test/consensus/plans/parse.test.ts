@@ -1,7 +1,7 @@
 // A journal that a node of Raft could not have written is refused at the edge: a run would call it a violation.
 
 import { describe, expect, test } from 'vitest';
-import { parseJournal } from '../../../src/consensus/plans/parse.ts';
+import { parseJournal } from '../../../src/systems/raft/written-journal.ts';
 
 const hard = (term: number, votedFor: number | null = null): unknown => ({ type: 'hardState', term, votedFor });
 const append = (index: number, term: number): unknown => ({

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { formatCase, parseCase } from '../../../src/run/cases/case.ts';
 import { run } from '../../../src/run/run.ts';
 import { drawCase } from '../../../src/run/plans/swarm.ts';
-import { raftProfiles } from '../../../src/consensus/plans/profiles.ts';
+import { consensusProfiles } from '../../../src/consensus/plans/profiles.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 
 const page = readFileSync(new URL('../../../docs/reference/profiles.md', import.meta.url), 'utf8');
@@ -26,7 +26,7 @@ const KINDS: { readonly [action: string]: string } = {
 };
 const BEYOND = ['lyingSync', 'loseDisk', 'silentCorruption'];
 
-describe.each(raftProfiles)('the profile $name', (profile) => {
+describe.each(consensusProfiles)('the profile $name', (profile) => {
   test('is told of in docs/reference/profiles.md', () => {
     expect(page).toContain(`\`${profile.name}\``);
     expect(profile.description).toMatch(/^[A-Z].*\.$/);
@@ -64,7 +64,7 @@ describe.each(raftProfiles)('the profile $name', (profile) => {
 
 test('the profiles that stay with one part of Raft have what they are named for', () => {
   const planOf = (name: string, seed: number) => {
-    const profile = raftProfiles.find((known) => known.name === name);
+    const profile = consensusProfiles.find((known) => known.name === name);
     if (profile === undefined) throw new Error(`no profile ${name}`);
     return drawCase(raftSystem, profile, seed, 'rule', {}).plan;
   };

@@ -6,7 +6,7 @@ import { at } from '../../../src/base/assert.ts';
 import type { Plan } from '../../../src/kernel/plan.ts';
 import { run } from '../../../src/run/run.ts';
 import { drawCase, drawFixedPlan, drawPlan } from '../../../src/run/plans/swarm.ts';
-import type { RaftSettings } from '../../../src/consensus/log/settings.ts';
+import type { ConsensusSettings } from '../../../src/consensus/log/settings.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { registerSystem } from '../../../src/systems/register/system.ts';
 import type { FixedValues } from '../../../src/system-interface/system.ts';
@@ -28,14 +28,14 @@ test('clients that wait for a minute get enough time for their last requests', (
   expect(verdicts).not.toContain('violated');
 });
 
-function settingsOf({ settings }: Plan): RaftSettings {
+function settingsOf({ settings }: Plan): ConsensusSettings {
   const parsed = raftSystem.parseSettings(settings);
   if (!parsed.ok) throw new Error('the settings are wrong');
-  return parsed.value as RaftSettings;
+  return parsed.value as ConsensusSettings;
 }
 
 describe('drawn values adapt to', () => {
-  test.each<[name: string, settings: Partial<RaftSettings>]>([
+  test.each<[name: string, settings: Partial<ConsensusSettings>]>([
     ['a long election timeout', { electionTimeoutMinUs: 1_000_000 }],
     ['a short one', { electionTimeoutMinUs: 2_000 }],
     ['the longest one', { electionTimeoutMinUs: 3_600_000_000 }],

@@ -9,7 +9,7 @@ import { type Outcome, run } from '../../../src/run/run.ts';
 import { drawCase } from '../../../src/run/plans/swarm.ts';
 import { drawTimedFaults } from '../../../src/run/plans/timed-faults.ts';
 import { parseSettings } from '../../../src/consensus/plans/parse.ts';
-import { raftSwarm } from '../../../src/consensus/plans/swarm.ts';
+import { consensusSwarm } from '../../../src/consensus/plans/swarm.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import type { FaultKind } from '../../../src/system-interface/system.ts';
 
@@ -24,7 +24,7 @@ function caseWith(seed: number, kind: FaultKind): Case {
     nodes,
     timers: raftSystem.timers,
     kinds: new Set([kind]),
-    reactionUs: raftSwarm.reactionUs(settings.value),
+    reactionUs: consensusSwarm.reactionUs(settings.value),
     chaosUs: phases.chaosUs,
   });
   return { ...drawn, plan: { ...drawn.plan, faults: [...faults, ...added] } };

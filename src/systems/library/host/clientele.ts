@@ -3,18 +3,18 @@
  * until the library has confirmed them, the transfer of leadership, and changes of the members.
  */
 import { unreachable } from '../../../base/assert.ts';
-import type { Answer, NodeId, RequestId } from '../../../protocol.ts';
 import type { Operation, Outcome, Read, Result } from '../../../consensus/log/command.ts';
+import type { MembershipChange } from '../../../consensus/log/membership-change.ts';
 import { refuse } from '../../../consensus/log/refusals.ts';
-import type { Change } from '../../raft/node/rules/membership-rules.ts';
-import type { RaftSettings } from '../../../consensus/log/settings.ts';
-import { type ConfirmedRead, HostedReads } from './hosted-reads.ts';
+import type { ConsensusSettings } from '../../../consensus/log/settings.ts';
+import type { Answer, NodeId, RequestId } from '../../../protocol.ts';
 import type { LibraryNode } from '../library.ts';
+import type { Hosted, HostedEffect, HostedState } from '../vocabulary.ts';
+import { type ConfirmedRead, HostedReads } from './hosted-reads.ts';
 import { MemberChanges } from './member-changes.ts';
 import type { Adopted } from './member-history.ts';
 import type { Proposals } from './proposals.ts';
 import type { Replica } from './replica.ts';
-import type { Hosted, HostedEffect, HostedState } from '../vocabulary.ts';
 
 /** A leader gives up a change of the members after this many election timeouts. */
 const CHANGE_TIMEOUTS = 4;
@@ -39,7 +39,7 @@ export class Clientele {
   private readonly transferTimer: HostedEffect;
   private readonly changeTimer: HostedEffect;
 
-  constructor(server: Server, replica: Replica, proposals: Proposals, settings: RaftSettings) {
+  constructor(server: Server, replica: Replica, proposals: Proposals, settings: ConsensusSettings) {
     const { electionTimeoutMinUs, electionTimeoutMaxUs } = settings;
     this.server = server;
     this.replica = replica;
@@ -189,7 +189,7 @@ export class Clientele {
     }
   }
 
-  private beginChange(request: RequestId, change: Change): void {
+  private beginChange(request: RequestId, change: MembershipChange): void {
     const answer = this.changes.begin(this.server, request, change);
     if (answer === null) this.server.request(this.changeTimer);
     else this.reply(request, answer);

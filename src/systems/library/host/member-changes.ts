@@ -1,9 +1,9 @@
 /** Changes of the members, which operators request from a leader. At most one is under way. */
-import type { Answer, NodeId, RequestId } from '../../../protocol.ts';
-import { isSameConfiguration } from '../../../facts/quorum.ts';
 import type { Result } from '../../../consensus/log/command.ts';
+import { configurationFor, type MembershipChange, objectionTo } from '../../../consensus/log/membership-change.ts';
 import { refuse } from '../../../consensus/log/refusals.ts';
-import { type Change, membershipRules } from '../../raft/node/rules/membership-rules.ts';
+import { isSameConfiguration } from '../../../facts/quorum.ts';
+import type { Answer, NodeId, RequestId } from '../../../protocol.ts';
 import type { LibraryMembers, LibraryNode } from '../library.ts';
 import type { Adopted } from './member-history.ts';
 
@@ -19,7 +19,7 @@ export class MemberChanges {
   private pending: { readonly request: RequestId; readonly target: LibraryMembers } | null = null;
 
   /** Returns the answer if it is known already. */
-  begin(leader: Leader, request: RequestId, change: Change): Answer<Result> | null {
+  begin(leader: Leader, request: RequestId, change: MembershipChange): Answer<Result> | null {
     const {
       nodes,
       adopted: { index, configuration },
@@ -30,9 +30,9 @@ export class MemberChanges {
     if (named.some((node) => !nodes.includes(node))) return refuse('no-such-node');
     if (this.pending !== null || configuration.oldVoters !== null || index > commitIndex)
       return refuse('change-in-progress');
-    const objection = membershipRules.objectionTo(configuration, change);
+    const objection = objectionTo(configuration, change);
     if (objection !== null) return refuse(objection);
-    const target = { ...membershipRules.changed(configuration, change), oldVoters: null };
+    const target = { ...configurationFor(configuration, change), oldVoters: null };
     this.pending = { request, target };
     if (library.changeMembers?.(target) !== false) return null;
     this.pending = null;

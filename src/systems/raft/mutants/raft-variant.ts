@@ -4,11 +4,12 @@
  * control is correct, although it looks wrong.
  */
 import { isEqual } from '../../../base/equal.ts';
+import type { ConsensusFeature } from '../../../consensus/log/features.ts';
+import type { ConsensusSettings } from '../../../consensus/log/settings.ts';
 import type { Damaged, Effect, NodeEvent, Protocol } from '../../../protocol.ts';
 import type { JournalRecord } from '../node/journal.ts';
 import { createRaft } from '../node/node.ts';
 import { type Rules, rules } from '../node/rules.ts';
-import type { RaftSettings } from '../../../consensus/log/settings.ts';
 import type { Raft, RaftState } from '../node/state.ts';
 
 /** Raft with one thing changed. */
@@ -27,7 +28,7 @@ export interface RaftVariant {
   /**
    * Settings that it overrides because the usual ones would hide the bug. They do not count as taking effect.
    */
-  readonly settings?: Partial<RaftSettings>;
+  readonly settings?: Partial<ConsensusSettings>;
   /** The profile whose runs show it best. Default: the first profile. */
   readonly profile?: string;
   /** What a run must have for the bug to show. */
@@ -72,7 +73,7 @@ export function sharing(
 /** At least one of the faults, all of the features, and one of the cluster sizes. */
 export interface RaftNeeds {
   readonly faults?: readonly FaultName[];
-  readonly features?: readonly RaftFeature[];
+  readonly features?: readonly ConsensusFeature[];
   readonly sizes?: readonly number[];
 }
 
@@ -93,10 +94,6 @@ export type FaultName =
   | 'lost-write'
   | 'blocking-disk'
   | 'client-duplication';
-
-/** What runs of Raft may use beyond elections and replication. */
-export type RaftFeature =
-  'membership' | 'learners' | 'transfer' | 'snapshots' | 'sessions' | 'reads' | 'leases' | 'preVote' | 'checkQuorum';
 
 /** Raft with this one thing changed. Calls `tookEffect` each time that the change makes a difference. */
 export function variantProtocol(

@@ -4,15 +4,15 @@
  * new voters must agree (Raft §6). New nodes can join as learners first (§4.2.1). `active-configuration.ts`
  * keeps track of the configuration that a node uses.
  */
-import type { RequestId } from '../../../protocol.ts';
 import type { ConfigurationCommand } from '../../../consensus/log/command.ts';
 import type { Configuration } from '../../../consensus/log/configuration.ts';
+import type { MembershipChange } from '../../../consensus/log/membership-change.ts';
+import { type Refusal, refuse } from '../../../consensus/log/refusals.ts';
+import type { RequestId } from '../../../protocol.ts';
 import { type Effects, reply } from './effects.ts';
 import { progressOf } from './quorum.ts';
-import { type Refusal, refuse } from '../../../consensus/log/refusals.ts';
 import { appendEntriesToAll, appendToOwnLog } from './replication.ts';
 import type { Rules } from './rules.ts';
-import type { Change } from './rules/membership-rules.ts';
 import type { RaftState } from './state.ts';
 import { stepDown } from './terms.ts';
 
@@ -21,7 +21,7 @@ export function changeMembership(
   rules: Rules,
   state: RaftState,
   request: RequestId,
-  change: Change,
+  change: MembershipChange,
   effects: Effects,
 ): void {
   const refusal = refusalOf(rules, state, change);
@@ -33,7 +33,7 @@ export function changeMembership(
   state.waiting.set(appendToOwnLog(rules, state, command, effects), request);
 }
 
-function refusalOf(rules: Rules, state: RaftState, change: Change): Refusal | null {
+function refusalOf(rules: Rules, state: RaftState, change: MembershipChange): Refusal | null {
   const named = change.type === 'changeVoters' ? change.voters : [change.node];
   if (named.some((node) => !state.nodes.includes(node))) return 'no-such-node';
   if (rules.pausesWrites(state)) return 'transfer-in-progress';

@@ -4,15 +4,15 @@
  * 3, "State Machine Safety").
  */
 import { unreachable } from '../../../base/assert.ts';
-import type { Micros } from '../../../protocol.ts';
 import type { InSession, Outcome, Result } from '../../../consensus/log/command.ts';
 import type { Entry } from '../../../consensus/log/entry.ts';
 import { KeyValueStore, type StoreRules } from '../../../consensus/log/key-value-store.ts';
 import type { LogIndex } from '../../../consensus/log/position.ts';
 import type { Refusal } from '../../../consensus/log/refusals.ts';
-import { type Session, Sessions, type Standing } from './sessions.ts';
-import type { RaftSettings } from '../../../consensus/log/settings.ts';
+import type { ConsensusSettings } from '../../../consensus/log/settings.ts';
 import type { Piece } from '../../../consensus/log/snapshot.ts';
+import type { Micros } from '../../../protocol.ts';
+import { type Session, Sessions, type Standing } from './sessions.ts';
 
 /**
  * The result of applying an entry. `repeats` has the result of the first attempt. Neither `repeats` nor
@@ -25,7 +25,7 @@ export type Applied =
 
 /** The rules for the replicated state, which are a part of `Rules`. */
 export interface StateRules extends StoreRules {
-  sessionHasExpired(settings: RaftSettings, lastActiveUs: Micros, timeUs: Micros): boolean;
+  sessionHasExpired(settings: ConsensusSettings, lastActiveUs: Micros, timeUs: Micros): boolean;
   standingInSession(session: Session | undefined, command: InSession): Standing;
 }
 
@@ -35,7 +35,7 @@ export class StateMachine {
   private readonly rules: StateRules;
   private readonly isExpired: (lastActiveUs: Micros, timeUs: Micros) => boolean;
 
-  constructor(rules: StateRules, settings: RaftSettings) {
+  constructor(rules: StateRules, settings: ConsensusSettings) {
     this.rules = rules;
     this.store = new KeyValueStore(rules);
     this.isExpired = (lastActiveUs, timeUs) => rules.sessionHasExpired(settings, lastActiveUs, timeUs);

@@ -2,15 +2,15 @@
  * The state of a Raft node (Raft Fig. 2, "State"), and the types that it uses in the interface of
  * `protocol.ts`. This file contains only declarations. Start reading at `node.ts`.
  */
-import type { Effect, Micros, NodeId, RequestId } from '../../../protocol.ts';
 import type { Command, Read, Request, Result } from '../../../consensus/log/command.ts';
 import type { Adopted } from '../../../consensus/log/configuration.ts';
-import type { JournalRecord } from './journal.ts';
 import type { Log } from '../../../consensus/log/log.ts';
-import type { Message } from './messages.ts';
 import type { LogIndex, Term } from '../../../consensus/log/position.ts';
-import type { RaftSettings } from '../../../consensus/log/settings.ts';
+import type { ConsensusSettings } from '../../../consensus/log/settings.ts';
 import type { Piece, Snapshot, SnapshotHeader } from '../../../consensus/log/snapshot.ts';
+import type { Effect, Micros, NodeId, RequestId } from '../../../protocol.ts';
+import type { JournalRecord } from './journal.ts';
+import type { Message } from './messages.ts';
 import type { StateMachine } from './state-machine.ts';
 
 export type { LogIndex, Term };
@@ -105,7 +105,7 @@ export interface AskedRead {
 
 export interface RaftState {
   readonly id: NodeId;
-  readonly settings: RaftSettings;
+  readonly settings: ConsensusSettings;
   /** All nodes of the plan, whether or not they are members of the cluster. */
   readonly nodes: readonly NodeId[];
   /** The effects that start the two timers. They are created once, when the node boots. */
@@ -214,5 +214,5 @@ export interface Raft {
   readonly command: Command | Request | null;
   readonly result: Result;
   readonly signal: Signal;
-  readonly settings: RaftSettings;
+  readonly settings: ConsensusSettings;
 }

@@ -3,13 +3,13 @@ import { reaches } from '../../../../src/run/kills.ts';
 import { run } from '../../../../src/run/run.ts';
 import { drawCase } from '../../../../src/run/plans/swarm.ts';
 import { whyUnreachable } from '../../../../src/run/unreachable.ts';
-import { raftProfiles } from '../../../../src/consensus/plans/profiles.ts';
+import { consensusProfiles } from '../../../../src/consensus/plans/profiles.ts';
 import { raftSystem } from '../../../../src/systems/raft/system.ts';
 
 const SEEDS = Array.from({ length: 3 }, (_, seed) => seed);
 
 test('no mutant is called unreachable in a profile whose first runs show it', () => {
-  for (const profile of raftProfiles) {
+  for (const profile of consensusProfiles) {
     const unreachable = raftSystem.mutants.filter(({ needs }) => whyUnreachable(needs, profile) !== null);
     const shown = unreachable.filter(({ id: mutant }) =>
       SEEDS.some((seed) =>

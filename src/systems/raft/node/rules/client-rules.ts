@@ -1,14 +1,14 @@
 /** Rules for client requests: Raft §8, diss. §6.3 (sessions), §6.4 (reads), §3.10 (leadership transfer). */
-import type { Micros } from '../../../../protocol.ts';
 import type { InSession, Result } from '../../../../consensus/log/command.ts';
 import { isVoter } from '../../../../consensus/log/configuration.ts';
 import type { Entry } from '../../../../consensus/log/entry.ts';
-import type { TimeoutNow } from '../messages.ts';
 import type { LogIndex } from '../../../../consensus/log/position.ts';
-import type { Session, Standing } from '../sessions.ts';
-import type { RaftSettings } from '../../../../consensus/log/settings.ts';
-import type { PendingRead, RaftState } from '../state.ts';
+import type { ConsensusSettings } from '../../../../consensus/log/settings.ts';
 import type { Value } from '../../../../consensus/log/value.ts';
+import type { Micros } from '../../../../protocol.ts';
+import type { TimeoutNow } from '../messages.ts';
+import type { Session, Standing } from '../sessions.ts';
+import type { PendingRead, RaftState } from '../state.ts';
 
 type State = Readonly<RaftState>;
 
@@ -32,7 +32,7 @@ export const clientRules = {
   },
 
   /** Whether a session was idle for too long. diss. §6.3. */
-  sessionHasExpired({ sessionTimeoutUs }: RaftSettings, lastActiveUs: Micros, timeUs: Micros): boolean {
+  sessionHasExpired({ sessionTimeoutUs }: ConsensusSettings, lastActiveUs: Micros, timeUs: Micros): boolean {
     return timeUs - lastActiveUs > sessionTimeoutUs;
   },
 
@@ -115,7 +115,7 @@ export const clientRules = {
    * timeout, reduced for the case that the leader's clock is slow and the voters' clocks are fast. diss.
    * §6.4.1.
    */
-  leaseUs({ electionTimeoutMinUs, maxClockDriftPpm }: RaftSettings): Micros {
+  leaseUs({ electionTimeoutMinUs, maxClockDriftPpm }: ConsensusSettings): Micros {
     if (maxClockDriftPpm === null) return 0;
     const slower = 1_000_000 - maxClockDriftPpm;
     const faster = 1_000_000 + maxClockDriftPpm;

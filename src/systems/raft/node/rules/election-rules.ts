@@ -1,11 +1,11 @@
 /**
  * Rules for elections: terms, votes and majorities. Raft §5.1, §5.2, §5.4.1, and §6 for joint configurations.
  */
-import type { Micros, NodeId } from '../../../../protocol.ts';
 import { type Configuration, isVoter } from '../../../../consensus/log/configuration.ts';
 import type { Log } from '../../../../consensus/log/log.ts';
+import type { ConsensusSettings } from '../../../../consensus/log/settings.ts';
+import type { Micros, NodeId } from '../../../../protocol.ts';
 import type { Message, RequestPreVote, RequestVote, RequestVoteReply } from '../messages.ts';
-import type { RaftSettings } from '../../../../consensus/log/settings.ts';
 import type { RaftState } from '../state.ts';
 import { protectionRules } from './protection-rules.ts';
 
@@ -26,7 +26,7 @@ export const electionRules = {
    * The range of the election timeout. A new value is drawn each time the timer is set. With a fixed timeout,
    * nodes that time out together once would do so forever, and split every vote. Raft §5.2, Fig. 16.
    */
-  electionTimeout(settings: RaftSettings): { readonly minUs: Micros; readonly maxUs: Micros } {
+  electionTimeout(settings: ConsensusSettings): { readonly minUs: Micros; readonly maxUs: Micros } {
     return { minUs: settings.electionTimeoutMinUs, maxUs: settings.electionTimeoutMaxUs };
   },
 
@@ -113,7 +113,7 @@ export const electionRules = {
    * Whether a new leader appends a no-op of its term. Without one, it cannot commit the entries of earlier
    * terms until a client sends a command, and clients may be waiting for those entries. Raft §8; diss. §6.4.
    */
-  appendsNoOp(settings: RaftSettings): boolean {
+  appendsNoOp(settings: ConsensusSettings): boolean {
     return settings.noOp;
   },
 };

@@ -1,16 +1,11 @@
 /**
  * Rules for membership: Raft §6, diss. ch. 4. Which configuration a node uses, and which change may begin.
  */
-import type { NodeId } from '../../../../protocol.ts';
-import type { OperatorRequest } from '../../../../consensus/log/command.ts';
-import { type Adopted, ascending, type Configuration, isVoter } from '../../../../consensus/log/configuration.ts';
-import type { Refusal } from '../../../../consensus/log/refusals.ts';
+import { type Adopted, isVoter } from '../../../../consensus/log/configuration.ts';
+import { configurationFor, objectionTo } from '../../../../consensus/log/membership-change.ts';
 import type { Progress, RaftState } from '../state.ts';
 
 type State = Readonly<RaftState>;
-
-/** The requests that change who belongs to the cluster. */
-export type Change = Exclude<OperatorRequest, { readonly type: 'transferLeadership' | 'takeSnapshot' }>;
 
 export const membershipRules = {
   /**
@@ -44,45 +39,11 @@ export const membershipRules = {
     return mode === 'replicate' && matchIndex + state.settings.maxBatchEntries >= state.log.lastIndex;
   },
 
-  /** Why a change is impossible or unnecessary in this configuration. Null if it is fine. */
-  objectionTo({ voters, learners }: Configuration, change: Change): Refusal | null {
-    switch (change.type) {
-      case 'addLearner':
-        if (voters.includes(change.node)) return 'already-a-voter';
-        return learners.includes(change.node) ? 'already-a-learner' : null;
-      case 'promoteLearner':
-        return learners.includes(change.node) ? null : 'not-a-learner';
-      case 'addVoter':
-        return voters.includes(change.node) ? 'already-a-voter' : null;
-      case 'removeNode':
-        if (voters.includes(change.node)) return voters.length === 1 ? 'would-leave-no-voter' : null;
-        return learners.includes(change.node) ? null : 'not-a-member';
-      case 'changeVoters':
-        if (change.voters.length === 0) return 'would-leave-no-voter';
-        return isSame(voters, change.voters) ? 'nothing-to-change' : null;
-    }
-  },
+  /** Why a change is impossible or unnecessary in a configuration. Null if it is fine. */
+  objectionTo,
 
-  /**
-   * The configuration with which a change begins. To add or remove one voter, this is the new configuration
-   * itself, because any two majorities of the old and the new one have a node in common (diss. §4.1). For any
-   * other change, it is the joint configuration of both (Raft §6).
-   */
-  changed({ voters, learners }: Configuration, change: Change): Configuration {
-    switch (change.type) {
-      case 'addLearner':
-        return simple(voters, [...learners, change.node]);
-      case 'promoteLearner':
-      case 'addVoter':
-        return simple([...voters, change.node], without(learners, change.node));
-      case 'removeNode':
-        return simple(without(voters, change.node), without(learners, change.node));
-      case 'changeVoters': {
-        const learning = learners.filter((node) => !change.voters.includes(node));
-        return { voters: ascending([...new Set(change.voters)]), oldVoters: voters, learners: learning };
-      }
-    }
-  },
+  /** The configuration with which a change begins: the new one (diss. §4.1), or a joint one (Raft §6). */
+  changed: configurationFor,
 
   /**
    * Whether the leader must step down, because a configuration without it is committed. Until the commit it
@@ -92,16 +53,3 @@ export const membershipRules = {
     return state.adopted.index <= state.commitIndex && !isVoter(state.adopted.configuration, state.id);
   },
 };
-
-function simple(voters: readonly NodeId[], learners: readonly NodeId[]): Configuration {
-  return { voters: ascending(voters), oldVoters: null, learners: ascending(learners) };
-}
-
-function without(nodes: readonly NodeId[], node: NodeId): readonly NodeId[] {
-  return nodes.filter((other) => other !== node);
-}
-
-/** Compares two lists as sets, so that duplicates do not matter. */
-function isSame(ones: readonly NodeId[], others: readonly NodeId[]): boolean {
-  return ones.every((node) => others.includes(node)) && others.every((node) => ones.includes(node));
-}

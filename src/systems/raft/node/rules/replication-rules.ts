@@ -1,9 +1,9 @@
 /** Rules for log replication: Raft §5.3. The rules for followers come first, then those for leaders. */
 import type { Entry } from '../../../../consensus/log/entry.ts';
 import type { Log } from '../../../../consensus/log/log.ts';
-import type { AppendEntries, AppendEntriesReply, InstallSnapshot, InstallSnapshotReply } from '../messages.ts';
 import type { LogIndex, Term } from '../../../../consensus/log/position.ts';
-import type { RaftSettings } from '../../../../consensus/log/settings.ts';
+import type { ConsensusSettings } from '../../../../consensus/log/settings.ts';
+import type { AppendEntries, AppendEntriesReply, InstallSnapshot, InstallSnapshotReply } from '../messages.ts';
 import type { Progress, RaftState } from '../state.ts';
 
 type ConflictHint = Pick<AppendEntriesReply, 'conflictTerm' | 'conflictIndex'>;
@@ -116,7 +116,7 @@ export const replicationRules = {
    * heartbeat would cause another message that needs a reply, and a network that reorders messages would
    * never become idle.
    */
-  maySendEntries(progress: Progress, settings: RaftSettings): boolean {
+  maySendEntries(progress: Progress, settings: ConsensusSettings): boolean {
     if (progress.mode === 'snapshot') return false;
     if (progress.mode === 'probe') return !progress.probing;
     return progress.nextIndex - 1 - progress.matchIndex < settings.maxInFlight * settings.maxBatchEntries;
@@ -136,7 +136,7 @@ export const replicationRules = {
    * How many entries after `prevLogIndex` fit into one message, by number and by size. At least one if there
    * is one, whatever its size.
    */
-  batchLength(log: Log, prevLogIndex: LogIndex, { maxBatchEntries, maxBatchBytes }: RaftSettings): number {
+  batchLength(log: Log, prevLogIndex: LogIndex, { maxBatchEntries, maxBatchBytes }: ConsensusSettings): number {
     const most = Math.min(maxBatchEntries, log.lastIndex - prevLogIndex);
     let bytes = 0;
     for (let count = 0; count < most; count++) {
