@@ -109,18 +109,10 @@ export default tseslint.config(
       'eqeqeq': 'error',
       'prefer-const': 'error',
       'object-shorthand': 'error',
-      'max-len': [
-        'warn',
-        {
-          code: 110,
-          ignoreComments: true,
-          ignoreUrls: true,
-          ignoreStrings: true,
-          ignoreTemplateLiterals: true,
-          ignoreRegExpLiterals: true,
-        },
-      ],
-      ...limits('warn'),
+      // Prettier does not break comments and strings. Only a URL may exceed the limit.
+      'max-len': ['error', { code: 120, ignoreUrls: true }],
+      'curly': ['error', 'multi-line'],
+      ...limits('error'),
       'no-restricted-syntax': ['error', forIn, noDefaultExport],
       '@typescript-eslint/switch-exhaustiveness-check': [
         'error',
@@ -201,7 +193,6 @@ export default tseslint.config(
     rules: {
       ...tseslint.configs.disableTypeChecked.rules,
       'no-undef': 'off',
-      'max-len': 'off',
       '@typescript-eslint/no-require-imports': 'off',
     },
   },

@@ -21,7 +21,8 @@ export {
   takeSnapshot,
   transferLeadership,
 } from './debug/scenario/commands.ts';
-export type { Cluster, CrashOptions, IsolateOptions, Lasting, RecoverOptions } from './debug/scenario/cluster.ts';
+export type { CrashOptions, IsolateOptions, Lasting, RecoverOptions } from './debug/scenario/action-options.ts';
+export type { Cluster } from './debug/scenario/cluster.ts';
 export type { ClusterOptions, LogContent, TriggeredFault, WorldOptions } from './debug/scenario/cluster-plan.ts';
 export type { Filter, InFlight } from './debug/scenario/messages.ts';
 export type { AskOptions, Client, Proposal } from './debug/scenario/proposal.ts';

@@ -22,5 +22,6 @@ export function adapterCheckText(
 
 export function adapterSummary(checks: readonly AdapterCheck[], paint: Paint): string {
   const wrong = checks.filter(({ problem }) => problem !== null).length;
-  return `\n${wrong === 0 ? paint.good('The adapter passed all checks.') : paint.bad(`${wrong} of ${checks.length} checks failed.`)}`;
+  if (wrong === 0) return `\n${paint.good('The adapter passed all checks.')}`;
+  return `\n${paint.bad(`${wrong} of ${checks.length} checks failed.`)}`;
 }

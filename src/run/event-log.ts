@@ -123,7 +123,8 @@ export class EventLog {
 
   private step(moment: Moment, node: NodeId, event: NodeEvent, effects: readonly Effect[]): void {
     const described = effects.map((effect) => this.narrate.effect(effect)).filter((words) => words !== null);
-    const words = `node ${node} ${this.narrate.event(event)}${described.length === 0 ? '' : `, and ${described.join(', ')}`}`;
+    const done = described.length === 0 ? '' : `, and ${described.join(', ')}`;
+    const words = `node ${node} ${this.narrate.event(event)}${done}`;
     this.note(moment, `${words} ${exact(event)} ${exact(effects)}`);
   }
 

@@ -12,6 +12,14 @@ import type { Configuration } from '../../consensus/log/configuration.ts';
 import type { Entry } from '../../consensus/log/entry.ts';
 import type { LogIndex, RaftState, Role, Term } from '../../systems/raft/node/state.ts';
 import type { Value } from '../../consensus/log/value.ts';
+import {
+  type CrashOptions,
+  inMicros,
+  type IsolateOptions,
+  lasting,
+  type Lasting,
+  type RecoverOptions,
+} from './action-options.ts';
 import { type Filter, type InFlight, select, describeFilter } from './messages.ts';
 import type { Observed } from './observed.ts';
 import type { Client, Proposal } from './proposal.ts';
@@ -20,38 +28,6 @@ import type { Script } from './script.ts';
 
 /** The limit for `letTalk`. */
 const MAX_ROUNDS = 10_000;
-
-export interface CrashOptions {
-  /** How many of the records survive that the disk has not synced yet. Default: all. */
-  readonly keeps?: number;
-  /** Whether the first record that does not survive leaves a damaged record on the disk. */
-  readonly torn?: boolean;
-  /** The node restarts after this time. Default: it stays down until `restart` or `recover`. */
-  readonly downMs?: number;
-}
-
-/** The duration of a fault. */
-export interface Lasting {
-  /** Default: until everything is healed. */
-  readonly forMs?: number;
-}
-
-export interface IsolateOptions extends Lasting {
-  /**
-   * How many other nodes stay connected to it. These are the next ones by ID, starting over after the last;
-   * if negative, the previous ones. Default: 0.
-   */
-  readonly mates?: number;
-}
-
-export interface RecoverOptions {
-  /**
-   * The heal comes after this time, before all other events of that microsecond. Default: 1, at least 0.001.
-   */
-  readonly afterMs?: number;
-  /** How long the cluster may take to recover after the heal. */
-  readonly withinMs: number;
-}
 
 /** Receives the results of conditions. */
 interface CheckBook {
@@ -465,18 +441,4 @@ export class Cluster {
 
 function isSome<T>(value: T | false | null | undefined): value is T {
   return value !== false && value !== null && value !== undefined;
-}
-
-/** Returns a duration as a member of a fault, or no member if there is no duration. */
-function lasting<Name extends 'downUs' | 'forUs'>(
-  name: Name,
-  ms: number | undefined,
-): { readonly [name in Name]?: Micros } {
-  const given: { [name in Name]?: Micros } = {};
-  if (ms !== undefined) given[name] = inMicros(ms);
-  return given;
-}
-
-function inMicros(ms: number): number {
-  return Math.round(ms * 1000);
 }

@@ -4,6 +4,21 @@
  * prints but EDN does not define, are kept as text.
  */
 import { type Data, type DataMap, type Name, nameOf } from './data.ts';
+import {
+  BACKSLASH,
+  CLOSE_LIST,
+  CLOSE_MAP,
+  CLOSE_VECTOR,
+  HASH,
+  isBlank,
+  isDelimiter,
+  isDigit,
+  OPEN_LIST,
+  OPEN_MAP,
+  OPEN_VECTOR,
+  QUOTE,
+  SEMICOLON,
+} from './edn-characters.ts';
 
 export interface EdnProblem {
   readonly message: string;
@@ -28,22 +43,6 @@ const INTEGER = /^[+-]?(?:0|[1-9]\d*)N?$/;
 const FRACTION = /^[+-]?(?:0|[1-9]\d*)(?:\.\d*)?(?:[eE][+-]?\d+)?M?$/;
 /** A ratio, or an integer that is not decimal. */
 const ODD_NUMBER = /^[+-]?(?:\d+\/\d+|0[xX][\da-fA-F]+|0[0-7]+|\d+[rR][\da-zA-Z]+)N?$/;
-
-const [
-  TAB,
-  SPACE,
-  QUOTE,
-  HASH,
-  OPEN_LIST,
-  CLOSE_LIST,
-  COMMA,
-  SEMICOLON,
-  OPEN_VECTOR,
-  BACKSLASH,
-  CLOSE_VECTOR,
-  OPEN_MAP,
-  CLOSE_MAP,
-] = [9, 32, 34, 35, 40, 41, 44, 59, 91, 92, 93, 123, 125] as const;
 
 /**
  * Equal names are a single object. Most maps of a history have the same keys in the same order, so each name
@@ -366,22 +365,4 @@ export class EdnReader {
       },
     );
   }
-}
-
-function isDigit(code: number): boolean {
-  return code >= 48 && code <= 57;
-}
-
-function isBlank(code: number): boolean {
-  return (
-    code === SPACE || code === COMMA || (code >= TAB && code <= 13) || code === 0x85 || code === 0xa0 || code === 0xfeff
-  );
-}
-
-/** 1 for the code of each character that ends a word. */
-const DELIMITERS = new Uint8Array(256);
-for (const character of ' ,\t\n\v\f\r\u0085\u00a0"();[]{}') DELIMITERS[character.charCodeAt(0)] = 1;
-
-function isDelimiter(code: number): boolean {
-  return DELIMITERS[code] === 1 || code === 0xfeff;
 }

@@ -144,7 +144,8 @@ class Members {
 
   text(): string {
     const shown = Object.entries({ process: this.process, type: this.type, f: this.f, value: this.value });
-    return `{${shown.flatMap(([name, value]) => (value === undefined ? [] : `:${name} ${dataText(value)}`)).join(', ')}}`;
+    const members = shown.flatMap(([name, value]) => (value === undefined ? [] : `:${name} ${dataText(value)}`));
+    return `{${members.join(', ')}}`;
   }
 
   private once(name: string, before: Data | undefined, value: Data): Data {

@@ -84,8 +84,9 @@ class Recorder {
         if (this.hasProcesses !== (entry.process !== null)) {
           return historyProblem(
             entry.line,
-            'an operation must ' +
-              `${this.hasProcesses ? 'have a process, as others of this history have' : 'not have a process, because others of this history have none'}`,
+            this.hasProcesses
+              ? 'an operation must have a process, as others of this history have'
+              : 'an operation must not have a process, because others of this history have none',
             entry.name,
           );
         }
@@ -160,11 +161,11 @@ class Recorder {
       event.key !== operation.key &&
       (operation.key === undefined || keyText(event.key) !== keyText(operation.key))
     ) {
+      const key = operation.key === undefined ? ' without a key' : ` on key ${JSON.stringify(keyText(operation.key))}`;
       return historyProblem(
         line,
         `the result must belong to the ${operation.name} ` +
-          `that process ${process} started on line ` +
-          `${operation.call.line}${operation.key === undefined ? ' without a key' : ` on key ${JSON.stringify(keyText(operation.key))}`}`,
+          `that process ${process} started on line ${operation.call.line}${key}`,
         `key ${JSON.stringify(keyText(event.key))}`,
       );
     }

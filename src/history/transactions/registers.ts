@@ -14,6 +14,19 @@ interface Register {
   readonly outer: { readonly reader: number; readonly seen: Token }[];
 }
 
+interface RegisterRead {
+  readonly reader: number;
+  readonly key: Token;
+  readonly seen: Token;
+}
+
+/** What the reads so far show about the transactions. */
+interface Findings {
+  readonly transactions: TransactionHistory['transactions'];
+  readonly anomalies: Anomalies;
+  readonly hasHappened: boolean[];
+}
+
 export function observeRegisters(history: TransactionHistory): Observed {
   const collected = collectWrites(history);
   if (!collected.ok) return collected;
@@ -26,40 +39,7 @@ export function observeRegisters(history: TransactionHistory): Observed {
   const registers = new Map([...collected.writes].map(([key, writes]) => [key, registerOf(key, writes)]));
   const anomalies = new Anomalies();
   const hasHappened = transactions.map(({ outcome }) => outcome === 'ok');
-
-  const checkSource = ({ writes }: Register, key: Token, seen: Token, reader: number): void => {
-    const write = writes.get(seen);
-    if (write === undefined) {
-      anomalies.add(
-        'unwritten-value',
-        [reader],
-        (name) =>
-          `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, ` +
-          `which nobody wrote${lookalikeText(seen, writes.keys())}`,
-      );
-      return;
-    }
-    const { transaction, isLast } = write;
-    if (at(transactions, transaction).outcome === 'fail') {
-      anomalies.add(
-        'G1a',
-        [transaction, reader],
-        (name) =>
-          `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, which ${name(transaction)} wrote; ` +
-          `but ${name(transaction)} failed`,
-      );
-      return;
-    }
-    hasHappened[transaction] = true;
-    if (isLast || transaction === reader) return;
-    anomalies.add(
-      'G1b',
-      [transaction, reader],
-      (name) =>
-        `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, ` +
-        `which is not the last value that ${name(transaction)} wrote`,
-    );
-  };
+  const findings: Findings = { transactions, anomalies, hasHappened };
   for (const [reader, { accesses, outcome }] of transactions.entries()) {
     if (outcome !== 'ok') continue;
     const expected = new Map<Token, Token>();
@@ -68,6 +48,7 @@ export function observeRegisters(history: TransactionHistory): Observed {
       if (access.type === 'write') expected.set(key, access.value);
       if (access.type !== 'read') continue;
       const { seen } = access;
+      const read: RegisterRead = { reader, key, seen };
       const known = expected.get(key);
       const register = getOrAdd(registers, key, () => registerOf(key, NO_WRITES));
       if (known === undefined) register.outer.push({ reader, seen });
@@ -75,26 +56,57 @@ export function observeRegisters(history: TransactionHistory): Observed {
         anomalies.add(
           'internal',
           [reader],
-          (name) =>
-            `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}, ` +
-            `where it had read or written ${tokenText(known)}`,
+          (name) => `${readText(read, name)}, where it had read or written ${tokenText(known)}`,
         );
       }
       expected.set(key, seen);
-      if (seen !== register.initial) checkSource(register, key, seen, reader);
-      if (
-        accesses.slice(place + 1).some((later) => later.type === 'write' && later.key === key && later.value === seen)
-      ) {
-        anomalies.add(
-          'future-read',
-          [reader],
-          (name) => `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)} before it wrote it`,
-        );
+      if (seen !== register.initial) checkSource(read, register, findings);
+      const later = accesses.slice(place + 1);
+      if (later.some((each) => each.type === 'write' && each.key === key && each.value === seen)) {
+        anomalies.add('future-read', [reader], (name) => `${readText(read, name)} before it wrote it`);
       }
     }
   }
   const keys = [...registers].map(([key, register]) => factsOf(key, register, hasHappened));
   return { ok: true, facts: { history, hasHappened, keys, anomalies: anomalies.all() } };
+}
+
+/** Checks the write that a read saw. Unless its transaction failed, that transaction has happened. */
+function checkSource(
+  read: RegisterRead,
+  { writes }: Register,
+  { transactions, anomalies, hasHappened }: Findings,
+): void {
+  const { reader, seen } = read;
+  const write = writes.get(seen);
+  if (write === undefined) {
+    anomalies.add(
+      'unwritten-value',
+      [reader],
+      (name) => `${readText(read, name)}, which nobody wrote${lookalikeText(seen, writes.keys())}`,
+    );
+    return;
+  }
+  const { transaction, isLast } = write;
+  if (at(transactions, transaction).outcome === 'fail') {
+    anomalies.add(
+      'G1a',
+      [transaction, reader],
+      (name) => `${readText(read, name)}, which ${name(transaction)} wrote; but ${name(transaction)} failed`,
+    );
+    return;
+  }
+  hasHappened[transaction] = true;
+  if (isLast || transaction === reader) return;
+  anomalies.add(
+    'G1b',
+    [transaction, reader],
+    (name) => `${readText(read, name)}, which is not the last value that ${name(transaction)} wrote`,
+  );
+}
+
+function readText({ reader, key, seen }: RegisterRead, name: (transaction: number) => string): string {
+  return `${name(reader)} read ${tokenText(seen)} from ${tokenText(key)}`;
 }
 
 /** Only the last write of a transaction to a key counts as a version. */

@@ -21,16 +21,10 @@ import {
 import { counted, grouped } from '../terminal/table.ts';
 
 export function mutantsMarkdown(result: MutantsResult): string {
-  const reachable = result.mutants.filter(({ unreachable }) => unreachable === null);
-  const killed = reachable.filter((mutant) => mutant.killed);
-  return `${[
+  const lines = [
     `# Known ways to break ${result.system}, and how many seeds it takes to find them`,
     '',
-    `${killed.length} of ${counted(reachable.length, 'mutant')} found in every trial${result.interrupted ? ' (interrupted: unfinished searches are left out)' : ''}. ${
-      result.controls.length === 0
-        ? ''
-        : `${result.controls.filter(({ held }) => held).length} of ${counted(result.controls.length, 'control')} ${result.controls.length === 1 ? 'behaves' : 'behave'} as expected. `
-    }${counted(result.seeds, 'seed')}, ${counted(result.events, 'event')}, version ${result.programVersion}, ${counted(Math.round(result.wallSeconds), 'second')}.`,
+    overview(result),
     '',
     ...method(result),
     ...byArea(result.mutants).flatMap(([title, mutants]) => areaLines(title, mutants)),
@@ -38,9 +32,23 @@ export function mutantsMarkdown(result: MutantsResult): string {
     ...controlLines(result.controls),
     ...checkerLines(result.checkers),
     ...leftOutLines(result),
-  ]
-    .join('\n')
-    .trimEnd()}\n`;
+  ];
+  return `${lines.join('\n').trimEnd()}\n`;
+}
+
+function overview(result: MutantsResult): string {
+  const { mutants, controls, interrupted, seeds, events, programVersion, wallSeconds } = result;
+  const reachable = mutants.filter(({ unreachable }) => unreachable === null);
+  const killed = reachable.filter((mutant) => mutant.killed).length;
+  const held = controls.filter((control) => control.held).length;
+  const note = interrupted ? ' (interrupted: unfinished searches are left out)' : '';
+  const behave = controls.length === 1 ? 'behaves' : 'behave';
+  return [
+    `${killed} of ${counted(reachable.length, 'mutant')} found in every trial${note}.`,
+    ...(controls.length === 0 ? [] : [`${held} of ${counted(controls.length, 'control')} ${behave} as expected.`]),
+    `${counted(seeds, 'seed')}, ${counted(events, 'event')}, version ${programVersion},`,
+    `${counted(Math.round(wallSeconds), 'second')}.`,
+  ].join(' ');
 }
 
 function method({ stopAt, mutants, nodes }: MutantsResult): readonly string[] {
@@ -53,13 +61,14 @@ function method({ stopAt, mutants, nodes }: MutantsResult): readonly string[] {
     '- A **client** checker detects damage that clients can see. ' +
       'Its violations also count as violations of class `outcome`.',
     '',
-    `Each trial runs its own seeds one after the other, with the profile in the table${
-      nodes === null ? '' : ` and ${nodes} nodes`
-    }, and ends at the first violation of class \`${stopAt}\` or a more severe one. A mutant counts as found in a trial that ends this way.`,
+    'Each trial runs its own seeds one after the other, ' +
+      `with the profile in the table${nodes === null ? '' : ` and ${nodes} nodes`}, and ends at the first violation ` +
+      `of class \`${stopAt}\` or a more severe one. A mutant counts as found in a trial that ends this way.`,
     '',
-    `The columns *rule*, *outcome* and *client* show the number of seeds until the first violation of that class: the median of the trials, and its confidence interval (${confidenceText(
-      spreads,
-    )}). *max* is the highest number of seeds that a trial needed, *events* the median number of events in all these seeds, and *time* the median time that a trial took on one thread.`,
+    'The columns *rule*, *outcome* and *client* show the number of seeds until the first violation of that class: ' +
+      `the median of the trials, and its confidence interval (${confidenceText(spreads)}). ` +
+      '*max* is the highest number of seeds that a trial needed, *events* the median number of events ' +
+      'in all these seeds, and *time* the median time that a trial took on one thread.',
     '',
     'A dash means that no trial had such a violation before it ended. ' +
       'A question mark means that too few trials had one to give this number.',

@@ -19,9 +19,8 @@ export function mutantsText(result: MutantsResult, widths: Widths, paint: Paint)
   return [
     ...mutantLines(result, widths, paint),
     ...controlLines(result.controls, paint),
-    `${counted(seeds, 'seed')}, ${counted(events, 'event')}, ${wallSeconds.toFixed(1)} s${
-      interrupted ? paint.doubtful(' (interrupted: unfinished searches are left out)') : ''
-    }`,
+    `${counted(seeds, 'seed')}, ${counted(events, 'event')}, ${wallSeconds.toFixed(1)} ` +
+      `s${interrupted ? paint.doubtful(' (interrupted: unfinished searches are left out)') : ''}`,
     ...verdict(result, widths.text, paint),
     ...result.mutants
       .flatMap(({ replay }) => replay ?? [])
@@ -48,9 +47,10 @@ function mutantLines(
     ),
     '',
     ...wrap(
-      `The columns rule, outcome and client show how many seeds it took until a checker of that class reported a violation: the median of the trials, and its confidence interval (${confidenceText(
-        confidences,
-      )}). For outcome checkers, "max" is the highest number of seeds, "events" the median number of events, and "time" the median time on one thread.`,
+      'The columns rule, outcome and client show how many seeds it took until a checker of ' +
+        'that class reported a violation: the median of the trials, ' +
+        `and its confidence interval (${confidenceText(confidences)}). For outcome checkers, "max" is the highest ` +
+        'number of seeds, "events" the median number of events, and "time" the median time on one thread.',
       width,
     ),
     ...wrap(

@@ -44,14 +44,16 @@ function conditionsOf(result: ElectionTimeoutsResult): readonly string[] {
   const { nodes, shortLogs, broadcastMs, oneWayUs, sync, timerLateUs } = result;
   const slowestUs = 2 * sync.medianUs - sync.minUs;
   return [
-    `${nodes} nodes. The leader sends a heartbeat to all other nodes, and crashes at a random moment of the heartbeat interval, which is half of the shortest election timeout. ${
-      shortLogs
-    } of the ${nodes - 1} other nodes lack its last entry, so they can't win. Each trial measures the time from the crash until another node has the votes of a majority.`,
-    `All rows use the same simulated network and disks, which were adjusted by hand to come close to the paper (docs/evidence/experiments.md): ${msText(oneWayUs[0] / 1000)} to ${msText(oneWayUs[1] / 1000)} ms from node to node, ${msText(
-      sync.minUs / 1000,
-    )} to ${msText(slowestUs / 1000)} ms for a disk sync (${sync.tailPpm / 10_000} % take longer), and timers that are up to ${msText(
-      timerLateUs / 1000,
-    )} ms late. A request to all nodes took ${msText(broadcastMs)} ms on average until the last reply, including disk writes; the paper says about 15 ms.`,
+    `${nodes} nodes. The leader sends a heartbeat to all other nodes, ` +
+      'and crashes at a random moment of the heartbeat interval, which is half of the shortest election timeout. ' +
+      `${shortLogs} of the ${nodes - 1} other nodes lack its last entry, so they can't win. ` +
+      'Each trial measures the time from the crash until another node has the votes of a majority.',
+    'All rows use the same simulated network and disks, which were adjusted by hand to come close to the paper ' +
+      `(docs/evidence/experiments.md): ${msText(oneWayUs[0] / 1000)} to ${msText(oneWayUs[1] / 1000)} ms ` +
+      'from node to node, ' +
+      `${msText(sync.minUs / 1000)} to ${msText(slowestUs / 1000)} ms for a disk sync (${sync.tailPpm / 10_000} % ` +
+      `take longer), and timers that are up to ${msText(timerLateUs / 1000)} ms late. A request to all nodes took ` +
+      `${msText(broadcastMs)} ms on average until the last reply, including disk writes; the paper says about 15 ms.`,
   ];
 }
 
@@ -86,9 +88,8 @@ function wordsOf(rows: readonly ElectionTimeoutsRow[]): readonly string[] {
     `confidence). Even with two samples of the same distribution, about ${expected} would not.`;
   const outside = apart.map(
     ({ name, figure, ms, paperMs, lowMs, highMs }) =>
-      `${name}, ${figure}: ${msText(ms)} ms here. The paper has ${grouped(paperMs)} ms; a match would be ${
-        highMs === null ? `above ${msText(lowMs)}` : `between ${msText(lowMs)} and ${msText(highMs)}`
-      } ms.`,
+      `${name}, ${figure}: ${msText(ms)} ms here. The paper has ${grouped(paperMs)} ms; a match would be ` +
+      `${highMs === null ? `above ${msText(lowMs)}` : `between ${msText(lowMs)} and ${msText(highMs)}`} ms.`,
   );
   return [summary, ...outside, ...whatItSays(rows)];
 }

@@ -44,24 +44,21 @@ export function experimentPage(presented: Presentation, command: string, seconds
     title: `${title} - Whitewater`,
     style: REPORT_STYLE,
     body: html`<header>
-        <p class="soft">Whitewater experiment: ${presented.name}</p>
-        <h1>${title} ${badge(verdict.word.toLowerCase(), verdict.tone)}</h1>
-        ${words.map((paragraph) => html`<p>${paragraph}</p>`)}
-      </header>
-      <section>
-        <h2>Plots</h2>
-        ${charts.map((chart) => figure(chart))}
-      </section>
-      <section>
-        <h2>Figures</h2>
-        ${tables.map(({ caption, columns, rows }) => htmlTable(caption, columns, rows))}
-      </section>
-      <section>
-        <h2>How it was measured</h2>
-        ${conditions.map((sentence) => html`<p>${sentence}</p>`)}
-        <p>This took ${seconds.toFixed(1)} s. To reproduce the figures:</p>
-        ${commandBlock(command)}
-      </section>`,
+<p class="soft">Whitewater experiment: ${presented.name}</p>
+<h1>${title} ${badge(verdict.word.toLowerCase(), verdict.tone)}</h1>
+${words.map((paragraph) => html`<p>${paragraph}</p>`)}
+</header>
+<section><h2>Plots</h2>
+${charts.map((chart) => figure(chart))}
+</section>
+<section><h2>Figures</h2>
+${tables.map(({ caption, columns, rows }) => htmlTable(caption, columns, rows))}
+</section>
+<section><h2>How it was measured</h2>
+${conditions.map((sentence) => html`<p>${sentence}</p>`)}
+<p>This took ${seconds.toFixed(1)} s. To reproduce the figures:</p>
+${commandBlock(command)}
+</section>`,
   });
 }
 

@@ -26,16 +26,12 @@ export function missedGoals({ summary: { sometimes, failed } }: CampaignRecord):
     .map(([goal]) => goal)
     .sort();
   if (missed.length === 0) return null;
-  return html`<details class="notice">
-    <summary>Goals never reached: ${missed.length} of ${Object.keys(sometimes).length}</summary>
-    <p>
-      A goal is a situation that tests should reach at least once. What the campaign never reached, it has not tested.
-      ${failed > 0 ? 'A run that stops at a violation reaches fewer goals.' : 'More seeds reach more goals.'}
-    </p>
-    <ul class="words">
-      ${missed.map((goal) => html`<li><code>${goal}</code></li> `)}
-    </ul>
-  </details>`;
+  const count = `${missed.length} of ${Object.keys(sometimes).length}`;
+  const advice = failed > 0 ? 'A run that stops at a violation reaches fewer goals.' : 'More seeds reach more goals.';
+  return html`<details class="notice"><summary>Goals never reached: ${count}</summary>
+<p>A goal is a situation that tests should reach at least once. What the campaign never reached, it has not tested.
+${advice}</p>
+<ul class="words">${missed.map((goal) => html`<li><code>${goal}</code></li> `)}</ul></details>`;
 }
 
 export function goalSection({ summary, figures }: CampaignRecord): Markup | null {
@@ -48,18 +44,14 @@ export function goalSection({ summary, figures }: CampaignRecord): Markup | null
   if (rows.length === 0) return null;
   const noun = nounOf(summary);
   const half = Math.ceil(rows.length / 2);
+  const rarest = goalTable(rows.slice(0, half), rows, noun, 'The rarest goals');
+  const others = goalTable(rows.slice(half), rows, noun, 'The other goals');
   return html`<section>
-    <h2>Goals reached: ${rows.length} of ${all.length}</h2>
-    <details>
-      <summary>How often each goal was reached</summary>
-      <p class="soft">
-        A goal is a situation that tests should reach at least once. The bars have a logarithmic scale.
-      </p>
-      <div class="two">
-        ${goalTable(rows.slice(0, half), rows, noun, 'The rarest goals')}${goalTable(rows.slice(half), rows, noun, 'The other goals')}
-      </div>
-    </details>
-  </section>`;
+<h2>Goals reached: ${rows.length} of ${all.length}</h2>
+<details><summary>How often each goal was reached</summary>
+<p class="soft">A goal is a situation that tests should reach at least once. The bars have a logarithmic scale.</p>
+<div class="two">${rarest}${others}</div>
+</details></section>`;
 }
 
 function goalTable(rows: readonly GoalRow[], all: readonly GoalRow[], noun: string, caption: string): Markup | null {
@@ -102,12 +94,15 @@ export function curveSection(record: CampaignRecord): Markup | null {
       plotHeight: 240,
       width,
     });
+  const caption =
+    'A situation is the combined state of all nodes, without names and numbers. ' +
+    `The last tenth of the ${noun}s added ${grouped(last)}; ${outlook(summary)}.`;
   return html`<section>
-    <h2>Coverage</h2>
-    <p class="soft">Where the curves become flat, more ${noun}s of the same kind will find little that is new.</p>
-    ${drawnFigure(`A situation is the combined state of all nodes, without names and numbers. The last tenth of the ${noun}s added ${grouped(last)}; ${outlook(summary)}.`, curve)}
-    ${goalCurve(record)}
-  </section>`;
+<h2>Coverage</h2>
+<p class="soft">Where the curves become flat, more ${noun}s of the same kind will find little that is new.</p>
+${drawnFigure(caption, curve)}
+${goalCurve(record)}
+</section>`;
 }
 
 function goalCurve({ summary, figures }: CampaignRecord): Markup | null {

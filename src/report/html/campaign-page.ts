@@ -22,10 +22,17 @@ export function campaignPage(record: CampaignRecord, pages: CasePages, more: Mar
       `${subject(summary)}: ` +
       `${counted(summary.seeds, nounOf(summary))}, ${campaignVerdict(summary).word.toLowerCase()} - Whitewater`,
     style: REPORT_STYLE,
-    body: html` ${head(summary)}
-    ${newViolations(summary, pages)}${knownSection(summary)}${undecidedSection(summary, pages)} ${nextSection(record)}
-    ${missedGoals(record)} ${tiles(figuresOf(summary))} ${curveSection(record)}
-    ${faultSection(record)}${spreadSection(record)} ${goalSection(record)} ${settingsSection(record)} ${more}`,
+    body: html`
+${head(summary)}
+${newViolations(summary, pages)}${knownSection(summary)}${undecidedSection(summary, pages)}
+${nextSection(record)}
+${missedGoals(record)}
+${tiles(figuresOf(summary))}
+${curveSection(record)}
+${faultSection(record)}${spreadSection(record)}
+${goalSection(record)}
+${settingsSection(record)}
+${more}`,
   });
 }
 
@@ -44,16 +51,13 @@ function head(summary: CampaignSummary): Markup {
     ...placeRemarks(summary),
   ];
   return html`<header>
-    <p class="soft">Whitewater campaign</p>
-    <h1>${subject(summary)} ${badge(word.toLowerCase(), tone)}</h1>
-    <p>
-      ${range} with the profile <code>${profile}</code>: ${grouped(summary.passed)} passed,
-      ${failedWords(summary)}${
-        summary.unknown === 0 ? '' : `, ${grouped(summary.unknown)} without a verdict`
-      }.${guidance(summary)}
-    </p>
-    ${remarks.map((remark) => html`<p class="doubtful">${remark}</p>`)}
-  </header>`;
+<p class="soft">Whitewater campaign</p>
+<h1>${subject(summary)} ${badge(word.toLowerCase(), tone)}</h1>
+<p>${range} with the profile <code>${profile}</code>: ${grouped(summary.passed)} passed, ${failedWords(summary)}${
+    summary.unknown === 0 ? '' : `, ${grouped(summary.unknown)} without a verdict`
+  }.${guidance(summary)}</p>
+${remarks.map((remark) => html`<p class="doubtful">${remark}</p>`)}
+</header>`;
 }
 
 function guidance({ guided, generations = 0, corpusSize = 0 }: CampaignSummary): string {
@@ -87,14 +91,8 @@ function figuresOf(summary: CampaignSummary): readonly Tile[] {
 /** The first command explains the first violation. */
 function nextSection({ next }: CampaignRecord): Markup | null {
   if (next.length === 0) return null;
-  return html`<section>
-    <h2>What to do next</h2>
-    ${next.map(
-      ([command, why]) =>
-        html`<p>${why}</p>
-          ${commandBlock(command)}`,
-    )}
-  </section>`;
+  return html`<section><h2>What to do next</h2>
+${next.map(([command, why]) => html`<p>${why}</p>${commandBlock(command)}`)}</section>`;
 }
 
 function settingsSection(record: CampaignRecord): Markup {
@@ -126,14 +124,13 @@ function settingsSection(record: CampaignRecord): Markup {
     ['version', `${record.programVersion}, on Node ${record.wallNodeVersion}`],
     ['digest', summary.digest],
   ];
-  return html`<section>
-    <h2>Settings</h2>
-    ${htmlTable(
-      'The number of workers does not change the result.',
-      textColumns('Setting', 'Value'),
-      rows.map(([name, value]) => [name, html`<code>${value}</code>`]),
-    )}
-    <p>To run the same campaign again, with the same digest:</p>
-    ${commandBlock(repeat)}
-  </section>`;
+  return html`<section><h2>Settings</h2>
+${htmlTable(
+  'The number of workers does not change the result.',
+  textColumns('Setting', 'Value'),
+  rows.map(([name, value]) => [name, html`<code>${value}</code>`]),
+)}
+<p>To run the same campaign again, with the same digest:</p>
+${commandBlock(repeat)}
+</section>`;
 }

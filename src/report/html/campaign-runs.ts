@@ -25,10 +25,11 @@ export function faultSection({ summary, figures: { faults, runs } }: CampaignRec
       perRun(times / struck),
     ]);
   const figures = numberColumns(`Share of ${noun}s`, `${capitalized(noun)}s`, 'Times', `Times per ${noun}`);
-  return html`<section>
-    <h2>Faults</h2>
-    ${htmlTable(`Faults that took effect. Each ${noun} uses only some kinds of faults; the last column counts only ${noun}s with the fault.`, [...textColumns('Fault', ''), ...figures], rows)}
-  </section>`;
+  const caption =
+    `Faults that took effect. Each ${noun} uses only some kinds of faults; ` +
+    `the last column counts only ${noun}s with the fault.`;
+  return html`<section><h2>Faults</h2>
+${htmlTable(caption, [...textColumns('Fault', ''), ...figures], rows)}</section>`;
 }
 
 /** Converts a name such as `stallDisk` into words. */
@@ -42,15 +43,11 @@ function perRun(times: number): string {
 
 export function spreadSection({ summary, figures: { distributions, runs } }: CampaignRecord): Markup | null {
   if (distributions.length === 0) return null;
-  return html`<section>
-    <h2>Distribution of the runs</h2>
-    <p class="soft">
-      Each chart shows how one figure is distributed over ${counted(runs, 'run')}. The triangle marks the median; the
-      largest 1 % are not drawn.${summary.failed > 0 ? ' Runs that stop at a violation are short.' : ''} All times are
-      virtual.
-    </p>
-    <div class="spread">${distributions.map(spreadCard)}</div>
-  </section>`;
+  const note = summary.failed > 0 ? ' Runs that stop at a violation are short.' : '';
+  return html`<section><h2>Distribution of the runs</h2>
+<p class="soft">Each chart shows how one figure is distributed over ${counted(runs, 'run')}.
+The triangle marks the median; the largest 1 % are not drawn.${note} All times are virtual.</p>
+<div class="spread">${distributions.map(spreadCard)}</div></section>`;
 }
 
 function spreadCard(distribution: NamedDistribution): Markup {
@@ -63,19 +60,11 @@ function spreadCard(distribution: NamedDistribution): Markup {
     ['99 %', p99],
     ['max', max],
   ] as const;
-  return html`<article class="card">
-    <h3>${capitalized(name)}</h3>
-    ${miniHistogram(distribution, name, words)}
-    <dl class="figures">
-      ${figures.map(
-        ([what, value]) =>
-          html`<div>
-            <dt>${what}</dt>
-            <dd>${words(value)}</dd>
-          </div>`,
-      )}
-    </dl>
-  </article>`;
+  return html`<article class="card"><h3>${capitalized(name)}</h3>
+${miniHistogram(distribution, name, words)}
+<dl class="figures">${figures.map(
+    ([what, value]) => html`<div><dt>${what}</dt><dd>${words(value)}</dd></div>`,
+  )}</dl></article>`;
 }
 
 /** Formats a duration as `340 us`, `12.5 ms` or `3.28 s`, with three significant digits. */

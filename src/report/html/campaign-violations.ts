@@ -29,12 +29,10 @@ export function newViolations(summary: CampaignSummary, pages: CasePages): Marku
   if (signatures.length === 0) return null;
   const shown = new Map(noteworthyViolations(summary.violations).map((violation) => [violation.signature, violation]));
   return html`<section>
-    <h2>
-      ${signatures.length === 1 ? 'What went wrong' : `What went wrong: ${signatures.length} different violations`}
-    </h2>
-    ${signatures.map((group, i) => violationCard(group, i + 1, shown.get(group.signature), summary, pages))}
-    ${signatures.length === 1 ? null : signatureTable(signatures, summary)}
-  </section>`;
+<h2>${signatures.length === 1 ? 'What went wrong' : `What went wrong: ${signatures.length} different violations`}</h2>
+${signatures.map((group, i) => violationCard(group, i + 1, shown.get(group.signature), summary, pages))}
+${signatures.length === 1 ? null : signatureTable(signatures, summary)}
+</section>`;
 }
 
 function violationCard(
@@ -49,37 +47,33 @@ function violationCard(
     ({ signature, seed }) => signature === group.signature && seed !== shown?.seed,
   );
   const share = `${grouped(group.count)} of ${counted(summary.seeds, noun)}`;
+  const source = shown === undefined ? '' : ` (${shown.source})`;
   return html`<article class="card" id="signature-${number}">
-    <h3>${shown?.message ?? group.signature}</h3>
-    <p class="soft">
-      ${severityBadge(group.class)} ${SEVERITIES[group.class]}${shown === undefined ? '' : ` (${shown.source})`}. Found
-      in ${share}.
-    </p>
-    ${
-      shown === undefined
-        ? null
-        : html`${evidenceBlock(shown.evidence)} ${seenBlock(shown)}
-            <ul class="links">
-              ${caseLinks(group.shrunk?.file ?? null, 'See the smallest failing run', pages)}
-              ${caseLinks(shown.case, `See the run of ${noun} ${shown.seed}`, pages)}
-              ${others.map((other) => caseLinks(other.case, `${noun} ${other.seed}`, pages))}
-            </ul>
-            ${
-              group.shrunk === null
-                ? null
-                : html`<p class="soft">
-                    The smallest failing case has ${shrunkWords(group.shrunk)}. It fails after
-                    ${counted(
-                      group.shrunk.events,
-                      'event',
-                    )}.${group.shrunk.complete ? '' : ' Further shrinking may make it smaller.'}
-                  </p>`
-            }
-            <p>To replay ${noun} ${shown.seed}, which fails at event ${grouped(shown.event)}:</p>
-            ${commandBlock(shown.replay)}`
-    }
-    <p class="soft">Signature: <code>${group.signature}</code></p>
-  </article>`;
+<h3>${shown?.message ?? group.signature}</h3>
+<p class="soft">${severityBadge(group.class)} ${SEVERITIES[group.class]}${source}. Found in ${share}.</p>
+${
+  shown === undefined
+    ? null
+    : html`${evidenceBlock(shown.evidence)}
+${seenBlock(shown)}
+<ul class="links">
+${caseLinks(group.shrunk?.file ?? null, 'See the smallest failing run', pages)}
+${caseLinks(shown.case, `See the run of ${noun} ${shown.seed}`, pages)}
+${others.map((other) => caseLinks(other.case, `${noun} ${other.seed}`, pages))}
+</ul>
+${
+  group.shrunk === null
+    ? null
+    : html`<p class="soft">The smallest failing case has ${shrunkWords(group.shrunk)}. It fails after ${counted(
+        group.shrunk.events,
+        'event',
+      )}.${group.shrunk.complete ? '' : ' Further shrinking may make it smaller.'}</p>`
+}
+<p>To replay ${noun} ${shown.seed}, which fails at event ${grouped(shown.event)}:</p>
+${commandBlock(shown.replay)}`
+}
+<p class="soft">Signature: <code>${group.signature}</code></p>
+</article>`;
 }
 
 function evidenceBlock(lines: readonly string[]): Markup | null {
@@ -89,8 +83,7 @@ function evidenceBlock(lines: readonly string[]): Markup | null {
 function seenBlock({ seenByClients }: FoundViolation): Markup | null {
   if (seenByClients === null) return null;
   const { checker, message, evidence } = seenByClients;
-  return html`<p>What clients saw (<code>${checker}</code>): ${message}</p>
-    ${evidenceBlock(evidence)}`;
+  return html`<p>What clients saw (<code>${checker}</code>): ${message}</p>${evidenceBlock(evidence)}`;
 }
 
 /** Describes the contents of a shrunk case. Parts with a count of 0 are omitted. */
@@ -128,8 +121,11 @@ function signatureTable(signatures: readonly SignatureSummary[], summary: Campai
     { head: '' },
     { head: `First ${noun}`, isNumber: true },
   ];
+  const caption =
+    `Each failing ${noun} is counted once, by its first violation. ` +
+    'Violations with the same signature are of the same kind.';
   return html`<h3>How often each was found</h3>
-    ${htmlTable(`Each failing ${noun} is counted once, by its first violation. Violations with the same signature are of the same kind.`, columns, rows)}`;
+${htmlTable(caption, columns, rows)}`;
 }
 
 export function knownSection(summary: CampaignSummary): Markup | null {
@@ -141,14 +137,10 @@ export function knownSection(summary: CampaignSummary): Markup | null {
     { head: `${capitalized(nounOf(summary))}s`, isNumber: true },
     { head: 'Known from' },
   ];
-  return html`<section>
-    <h2>Known violations</h2>
-    ${htmlTable(
-      'The folder given with --known has a case for each of these. They are counted, but the campaign does not fail because of them.',
-      columns,
-      rows,
-    )}
-  </section>`;
+  const caption =
+    'The folder given with --known has a case for each of these. ' +
+    'They are counted, but the campaign does not fail because of them.';
+  return html`<section><h2>Known violations</h2>${htmlTable(caption, columns, rows)}</section>`;
 }
 
 export function undecidedSection(summary: CampaignSummary, pages: CasePages): Markup | null {
@@ -157,20 +149,12 @@ export function undecidedSection(summary: CampaignSummary, pages: CasePages): Ma
   const rows = summary.undecided.map((run) => [
     run.seed,
     run.reason,
-    run.case === undefined
-      ? null
-      : html`<ul class="links">
-          ${caseLinks(run.case, 'See the run', pages)}
-        </ul>`,
+    run.case === undefined ? null : html`<ul class="links">${caseLinks(run.case, 'See the run', pages)}</ul>`,
   ]);
   const columns = [{ head: capitalized(noun), isNumber: true }, { head: 'Reason' }, { head: '' }];
   const more = summary.unknown - rows.length;
-  return html`<section>
-    <h2>Without a verdict</h2>
-    ${htmlTable(
-      `In ${counted(summary.unknown, noun)} no violation was found, but the checks could not be completed.${more > 0 ? ` The first ${rows.length}:` : ''}`,
-      columns,
-      rows,
-    )}
-  </section>`;
+  const caption =
+    `In ${counted(summary.unknown, noun)} no violation was found, ` +
+    `but the checks could not be completed.${more > 0 ? ` The first ${rows.length}:` : ''}`;
+  return html`<section><h2>Without a verdict</h2>${htmlTable(caption, columns, rows)}</section>`;
 }

@@ -20,13 +20,10 @@ export function corpusPage(
   const rows = entries.map((entry, i) => {
     const { plan } = at(cases, i);
     return [
-      html`<ul class="links">
-        ${caseLinks(entry.file, fileName(entry.file), pages)}
-      </ul>`,
+      html`<ul class="links">${caseLinks(entry.file, fileName(entry.file), pages)}</ul>`,
       entry.asExpected
         ? badge('as expected', 'good')
-        : html`${badge('not as expected', 'bad')}
-            <p>${entry.found ?? entry.verdict}</p>`,
+        : html`${badge('not as expected', 'bad')}<p>${entry.found ?? entry.verdict}</p>`,
       `${plan.system}${plan.mutant === undefined ? '' : `, broken by ${plan.mutant}`}`,
       plan.nodes.length,
       plan.faults.length,
@@ -43,31 +40,19 @@ export function corpusPage(
   return htmlPage({
     title: `${folder}: ${counted(entries.length, 'case')} - Whitewater`,
     style: REPORT_STYLE,
-    body: html`<header>
-        <p class="soft">Whitewater cases</p>
-        <h1>
-          ${folder} ${different === 0 ? badge('all as expected', 'good') : badge(`${different} not as expected`, 'bad')}
-        </h1>
-        <p>
-          Each case was replayed for this page. A case is as expected if it shows its recorded violation, or passes if
-          none was recorded.
-        </p>
-      </header>
-      ${
-        wrong.length === 0
-          ? null
-          : html`<section>
-              <h2>Not as expected</h2>
-              ${wrong.map(
-                ({ file, replay }) =>
-                  html`<p>To replay ${fileName(file)}:</p>
-                    ${commandBlock(replay)}`,
-              )}
-            </section>`
-      }
-      <section>
-        <h2>Cases</h2>
-        ${htmlTable('A case with the same digest as when it was recorded gave exactly the same run.', columns, rows)}
-      </section>`,
+    body: html`<header><p class="soft">Whitewater cases</p>
+<h1>${folder} ${different === 0 ? badge('all as expected', 'good') : badge(`${different} not as expected`, 'bad')}</h1>
+<p>Each case was replayed for this page.
+A case is as expected if it shows its recorded violation, or passes if none was recorded.</p>
+</header>
+${
+  wrong.length === 0
+    ? null
+    : html`<section><h2>Not as expected</h2>
+${wrong.map(({ file, replay }) => html`<p>To replay ${fileName(file)}:</p>${commandBlock(replay)}`)}</section>`
+}
+<section><h2>Cases</h2>
+${htmlTable('A case with the same digest as when it was recorded gave exactly the same run.', columns, rows)}
+</section>`,
   });
 }

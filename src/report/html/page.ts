@@ -28,25 +28,24 @@ const POLICY =
 export function htmlPage({ title, body, style = '' }: HtmlPage): string {
   return markupText(
     html`<!doctype html>
-      <html lang="en">
-        <head>
-          <meta charset="utf-8" />
-          <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
-          <meta name="viewport" content="width=device-width, initial-scale=1" />
-          <meta name="color-scheme" content="light dark" />
-          <meta name="referrer" content="no-referrer" />
-          <title>${title}</title>
-          <link rel="icon" href="data:," />
-          <style>
-            ${trustedMarkup(PAGE_STYLE)}${trustedMarkup(style)}
-          </style>
-        </head>
-        <body>
-          <main>${body}</main>
-          <script>
-            ${trustedMarkup(COPY_SCRIPT)};
-          </script>
-        </body>
-      </html> `,
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${POLICY}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<meta name="referrer" content="no-referrer">
+<title>${title}</title>
+<link rel="icon" href="data:,">
+<style>${trustedMarkup(PAGE_STYLE)}${trustedMarkup(style)}</style>
+</head>
+<body>
+<main>
+${body}
+</main>
+<script>${trustedMarkup(COPY_SCRIPT)}</script>
+</body>
+</html>
+`,
   );
 }

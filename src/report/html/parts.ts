@@ -12,27 +12,16 @@ import { html, type Markup, type Part, trustedMarkup } from './markup.ts';
  */
 export function htmlTable(caption: string, columns: readonly Column[], rows: readonly (readonly Part[])[]): Markup {
   const classOf = (column: Column | undefined): string => (column?.isNumber === true ? 'number' : '');
-  return html`<figure class="table">
-    ${caption === '' ? null : html`<figcaption>${caption}</figcaption>`}
-    <div class="scroll">
-      <table>
-        <thead>
-          <tr>
-            ${columns.map((column) => html`<th scope="col" class="${classOf(column)}">${column.head}</th>`)}
-          </tr>
-        </thead>
-        <tbody>
-          ${rows.map(
-            ([first = null, ...cells]) =>
-              html`<tr>
-                <th scope="row" class="${classOf(columns[0])}">${first}</th>
-                ${cells.map((cell, i) => html`<td class="${classOf(columns[i + 1])}">${cell}</td>`)}
-              </tr> `,
-          )}
-        </tbody>
-      </table>
-    </div>
-  </figure>`;
+  const row = ([first = null, ...rest]: readonly Part[]): Markup => {
+    const cells = rest.map((cell, i) => html`<td class="${classOf(columns[i + 1])}">${cell}</td>`);
+    return html`<tr><th scope="row" class="${classOf(columns[0])}">${first}</th>${cells}</tr>\n`;
+  };
+  const heading = caption === '' ? null : html`<figcaption>${caption}</figcaption>`;
+  return html`<figure class="table">${heading}<div class="scroll"><table>
+<thead><tr>${columns.map((column) => html`<th scope="col" class="${classOf(column)}">${column.head}</th>`)}</tr></thead>
+<tbody>
+${rows.map(row)}</tbody>
+</table></div></figure>`;
 }
 
 export interface Tile {
@@ -45,15 +34,9 @@ export type Tone = 'good' | 'bad' | 'doubtful';
 
 /** Figures with their names, side by side. */
 export function tiles(figures: readonly Tile[]): Markup {
-  return html`<dl class="tiles">
-    ${figures.map(
-      ({ value, name, tone }) =>
-        html`<div>
-          <dt>${name}</dt>
-          <dd class="${tone ?? ''}">${value}</dd>
-        </div>`,
-    )}
-  </dl>`;
+  return html`<dl class="tiles">${figures.map(
+    ({ value, name, tone }) => html`<div><dt>${name}</dt><dd class="${tone ?? ''}">${value}</dd></div>`,
+  )}</dl>`;
 }
 
 export function badge(word: string, tone: Tone): Markup {
@@ -62,10 +45,7 @@ export function badge(word: string, tone: Tone): Markup {
 
 /** A command on its own lines, with a button that copies it. */
 export function commandBlock(command: string): Markup {
-  return html`<div class="command">
-    <pre><code>${command}</code></pre>
-    ${copyButton()}
-  </div>`;
+  return html`<div class="command"><pre><code>${command}</code></pre>${copyButton()}</div>`;
 }
 
 /** The severity of a violation, which is the class of its checker. A tooltip explains it. */
@@ -80,7 +60,7 @@ export function severityTone(severity: CheckerClass): Tone {
 /** A bar in a table cell. `part` is its length, from 0 to 1. */
 export function cellBar(part: number, tone = ''): Markup {
   const width = Math.round(1000 * Math.min(1, Math.max(0, part))) / 10;
-  return html`<svg class="cell-bar ${tone}" aria-hidden="true"><rect width="${width}%" height="100%" rx="1.5" /></svg>`;
+  return html`<svg class="cell-bar ${tone}" aria-hidden="true"><rect width="${width}%" height="100%" rx="1.5"/></svg>`;
 }
 
 /** A plot that was created with `report/svg`. */
@@ -93,11 +73,8 @@ export interface Plot {
 
 /** Contains both versions of the plot. The browser shows the one that fits. */
 export function figure({ svg, narrowSvg, caption }: Plot): Markup {
-  return html`<figure>
-    <div class="wide">${trustedMarkup(svg)}</div>
-    <div class="narrow">${trustedMarkup(narrowSvg)}</div>
-    <figcaption>${caption}</figcaption>
-  </figure>`;
+  return html`<figure><div class="wide">${trustedMarkup(svg)}</div><div class="narrow">${trustedMarkup(narrowSvg)}</div>
+<figcaption>${caption}</figcaption></figure>`;
 }
 
 /** `draw` must return a picture with the given width. */

@@ -13,10 +13,9 @@ export function mutantsTests(result: MutantsResult): TestReport {
   const wrong = tests.filter(({ status }) => status === 'failed').length;
   return {
     name: `mutants of ${system}`,
-    summary: `${counted(mutants.length, 'mutant')} and ${counted(controls.length, 'control')}, ${wrong} with an unexpected result; ${counted(
-      seeds,
-      'seed',
-    )}, ${counted(events, 'event')}${interrupted ? '; interrupted' : ''}`,
+    summary:
+      `${counted(mutants.length, 'mutant')} and ${counted(controls.length, 'control')}, ${wrong} with an unexpected ` +
+      `result; ${counted(seeds, 'seed')}, ${counted(events, 'event')}${interrupted ? '; interrupted' : ''}`,
     wallSeconds,
     properties: [
       ['system', system],

@@ -5,7 +5,8 @@
 import { addTo } from '../../base/maps.ts';
 import type { TracedEvent } from '../../kernel/trace.ts';
 import type { Narrator } from '../../system-interface/system.ts';
-import { Causes, describeEvent } from '../runs/timeline-lines.ts';
+import { Causes } from '../runs/timeline-causes.ts';
+import { describeEvent } from '../runs/timeline-lines.ts';
 import type { Thrown } from './thrown.ts';
 
 /**

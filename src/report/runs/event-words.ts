@@ -3,7 +3,8 @@ import type { Trace } from '../../kernel/trace.ts';
 import type { Micros } from '../../protocol.ts';
 import type { Narrator } from '../../system-interface/system.ts';
 import { grouped } from '../terminal/table.ts';
-import { Causes, type Line, describeEvent } from './timeline-lines.ts';
+import { Causes } from './timeline-causes.ts';
+import { type Line, describeEvent } from './timeline-lines.ts';
 
 /** If there are more events than this, only their number is given. */
 const MOST_SHOWN = 4;

@@ -102,7 +102,8 @@ function verdictLine({ passed, checks, violations, digest }: ScenarioResult, pai
   const failed = checks.filter((check) => !check.passed).length;
   const word = passed ? paint.good('PASSED') : paint.bad('FAILED');
   const verdict = violations.length === 0 ? 'no violation' : counted(violations.length, 'violation');
-  return `${paint.bold(word)}  ${checks.length - failed} of ${checks.length} checks passed, ${verdict}, digest ${digest}`;
+  const tally = `${checks.length - failed} of ${checks.length} checks passed`;
+  return `${paint.bold(word)}  ${tally}, ${verdict}, digest ${digest}`;
 }
 
 function adviceLines(result: ScenarioResult, options: ScenarioTextOptions, paint: Paint): readonly string[] {

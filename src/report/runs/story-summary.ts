@@ -5,7 +5,8 @@ import type { SliceStep } from '../../debug/explain/slice.ts';
 import type { Narrator } from '../../system-interface/system.ts';
 import { enumerated } from '../../system-interface/words.ts';
 import { written } from './story.ts';
-import { Causes, type Line } from './timeline-lines.ts';
+import { Causes } from './timeline-causes.ts';
+import { type Line } from './timeline-lines.ts';
 
 /** `operator` is the client number of the operator, if there is one. Returns undefined if there is no summary. */
 export function summaryOf(

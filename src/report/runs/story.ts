@@ -8,7 +8,8 @@ import type { StoryStep } from '../../debug/explain/explain-result.ts';
 import type { SliceStep } from '../../debug/explain/slice.ts';
 import type { TracedEvent } from '../../kernel/trace.ts';
 import type { Narrator } from '../../system-interface/system.ts';
-import { Causes, type Line, describeEvent } from './timeline-lines.ts';
+import { Causes } from './timeline-causes.ts';
+import { type Line, describeEvent } from './timeline-lines.ts';
 
 /**
  * Returns a predicate that decides whether the timeline has something important to say about an event. Disk

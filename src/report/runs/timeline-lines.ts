@@ -8,8 +8,10 @@ import { typeOf } from '../../kernel/faults/fault-types.ts';
 import type { Happening, TracedEvent } from '../../kernel/trace.ts';
 import type { Micros, NodeEvent } from '../../protocol.ts';
 import type { Narrator } from '../../system-interface/system.ts';
-import { enumerated, listOf } from '../../system-interface/words.ts';
+import { listOf } from '../../system-interface/words.ts';
 import { describeCrash, describeDiskFailure, describeFault, describeLoss } from './fault-words.ts';
+import { Sentence } from './sentence.ts';
+import { type Causes, describeCause, type NameOf } from './timeline-causes.ts';
 
 export interface Line {
   readonly timeUs: Micros;
@@ -28,35 +30,6 @@ export interface Line {
   readonly weight: 'news' | 'folded' | 'nothing';
 }
 
-/** Finds the events of a trace that caused others. */
-export class Causes {
-  private readonly events = new Map<number, TracedEvent>();
-  /** Events that caused another one. */
-  private readonly causes = new Set<number>();
-
-  constructor(events: readonly TracedEvent[]) {
-    for (const traced of events) {
-      if (!this.events.has(traced.event)) this.events.set(traced.event, traced);
-      this.causes.add(traced.cause);
-    }
-  }
-
-  has(event: number): boolean {
-    return this.causes.has(event);
-  }
-
-  happenings(event: number): readonly Happening[] {
-    return this.events.get(event)?.happenings ?? [];
-  }
-
-  /** If an event only completed a sync, returns the event that had requested the write. */
-  behind(cause: number): number {
-    const traced = this.events.get(cause);
-    if (traced === undefined || traced.cause === 0) return cause;
-    return traced.happenings.every(({ type }) => type === 'durable') ? this.behind(traced.cause) : cause;
-  }
-}
-
 type Of<T extends Happening['type']> = Happening & { readonly type: T };
 
 /** `operator` is the client number of the operator. */
@@ -73,7 +46,7 @@ export function describeEvent(
   const happenings: ShownHappening[] = [];
   for (const happening of traced.happenings) {
     if (happening.type === 'undelivered') losses.push(lossLine(traced, happening, narrator));
-    else if (happening.type !== 'fault' || !speaksForItself(happening, traced, causes)) happenings.push(happening);
+    else if (happening.type !== 'fault' || !isShownElsewhere(happening, traced, causes)) happenings.push(happening);
   }
   for (let i = 0; i < happenings.length; i++) {
     const happening = at(happenings, i);
@@ -89,73 +62,11 @@ export function describeEvent(
   return [{ timeUs, event, subject, text, sentences, clauses, cause, weight }, ...losses];
 }
 
-/** Returns the name of a client for the timeline. */
-type NameOf = (client: number) => string;
-
 type ShownHappening = Exclude<Happening, Of<'undelivered'>>;
 
 /** Every write ends with such events: the sync is complete, and its node learns of it. */
 function isWorkOfDisk({ happenings: [first] }: TracedEvent): boolean {
   return first?.type === 'durable' || (first?.type === 'stepped' && first.event.type === 'resumed');
-}
-
-interface Clause {
-  readonly subject: string;
-  readonly text: string;
-}
-
-/**
- * Collects the clauses of one event. The first one defines the subject. Parts of the text come from systems and
- * users, so control characters are escaped here.
- */
-class Sentence {
-  subject: string | null = null;
-  isQuiet = true;
-  /** The event that the subject handles, such as "receives a vote from node 2". */
-  private head: Clause | null = null;
-  private readonly done: Clause[] = [];
-
-  /** "receives a vote from node 2, becomes leader of term 3 and appends entry 5; node 4 crashes" */
-  get text(): string {
-    const groups: { readonly subject: string; readonly texts: string[] }[] = [];
-    for (const { subject, text } of this.all) {
-      const last = groups.at(-1);
-      if (last?.subject === subject) last.texts.push(text);
-      else groups.push({ subject, texts: [text] });
-    }
-    return groups
-      .map(({ subject, texts }, i) => (i === 0 ? enumerated(texts) : `${subject} ${enumerated(texts)}`))
-      .join('; ');
-  }
-
-  get sentences(): readonly string[] {
-    return this.all.map(({ subject, text }) => `${subject} ${text}`);
-  }
-
-  get clauses(): readonly string[] {
-    return this.done.map(({ subject, text }) => (subject === this.subject ? text : `${subject} ${text}`));
-  }
-
-  /** Adds the event that the subject handles. With `isNews`, it gets a line even if it has no effects. */
-  open(subject: string, head: string, isNews: boolean): void {
-    if (this.subject !== null) {
-      this.add(subject, head);
-      return;
-    }
-    this.subject = subject;
-    this.head = { subject, text: printable(head) };
-    if (isNews) this.isQuiet = false;
-  }
-
-  add(subject: string, text: string): void {
-    this.isQuiet = false;
-    this.done.push({ subject, text: printable(text) });
-    this.subject ??= subject;
-  }
-
-  private get all(): readonly Clause[] {
-    return this.head === null ? this.done : [this.head, ...this.done];
-  }
 }
 
 /** The subject of `network partition: ...` is the network. Other faults follow after `fault:`. */
@@ -233,7 +144,7 @@ function addChanges(sentence: Sentence, { node, changes }: Of<'booted' | 'steppe
 }
 
 /** Whether other lines of the timeline show the fault, so that it needs no line of its own. */
-function speaksForItself({ action }: Of<'fault'>, { event, happenings }: TracedEvent, causes: Causes): boolean {
+function isShownElsewhere({ action }: Of<'fault'>, { event, happenings }: TracedEvent, causes: Causes): boolean {
   const { shownBy } = typeOf(action);
   if (shownBy === undefined || shownBy === 'always') return shownBy === 'always';
   return shownBy === 'consequences' ? causes.has(event) : happenings.some(({ type }) => type === shownBy);
@@ -337,39 +248,4 @@ function lossLine(
     cause: null,
     weight: isWorthIt ? 'news' : 'folded',
   };
-}
-
-function describeCause({ cause, happenings }: TracedEvent, causes: Causes, nameOf: NameOf): string | null {
-  const [first] = happenings;
-  if (cause === 0 || first === undefined) return null;
-  const { type } = first;
-  if (type === 'stepped') return describeStepCause(first.event, cause, causes, nameOf);
-  if (type === 'durable' || type === 'diskFailed') return `written at #${causes.behind(cause)}`;
-  if (type === 'booted' || type === 'refused') {
-    return causes.happenings(cause).some(({ type: before }) => before === 'crashed')
-      ? `down since #${cause}`
-      : 'restarted';
-  }
-  if (type === 'fault') return `triggered at #${cause}`;
-  return type === 'attempted' || type === 'returned' ? `answered at #${cause}` : null;
-}
-
-function describeStepCause(event: NodeEvent, cause: number, causes: Causes, nameOf: NameOf): string | null {
-  const origin = causes.happenings(cause);
-  switch (event.type) {
-    case 'message':
-      return `sent at #${cause}`;
-    case 'resumed':
-      return `on disk since #${cause}`;
-    // The queue keeps an entry of a timer that was set again, so the recorded cause may be too old. It is
-    // reliable only if a fault fired the timer.
-    case 'timer':
-      return origin.some(({ type }) => type === 'fault') ? 'caused by a fault' : null;
-    case 'request': {
-      const asked = origin.find((happening) => happening.type === 'attempted');
-      return asked === undefined ? null : `sent at #${cause} by ${nameOf(asked.client)}`;
-    }
-    default:
-      return unreachable(event);
-  }
 }

@@ -13,7 +13,8 @@ import type { Case } from '../../run/cases/case-type.ts';
 import { type Outcome, run } from '../../run/run.ts';
 import type { System } from '../../system-interface/system.ts';
 import { enumerated } from '../../system-interface/words.ts';
-import { Causes, describeEvent } from '../runs/timeline-lines.ts';
+import { Causes } from '../runs/timeline-causes.ts';
+import { describeEvent } from '../runs/timeline-lines.ts';
 import { capitalised, shortened } from './code.ts';
 
 /** The outcome of a run with what its observers recorded. */

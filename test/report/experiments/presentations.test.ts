@@ -5,7 +5,7 @@ import type { ElectionTimeoutsResult } from '../../../src/experiments/election-t
 import { presentElectionTimeouts } from '../../../src/report/experiments/election-timeouts.ts';
 import { msText, plainMs, type Presentation, usText } from '../../../src/report/experiments/presentation.ts';
 import { csvText, experimentPage, experimentText } from '../../../src/report/experiments/render.ts';
-import { spanText } from '../../../src/report/experiments/timing.ts';
+import { spanText } from '../../../src/report/experiments/timing-words.ts';
 import { PLAIN } from '../../../src/report/terminal/paint.ts';
 
 const EVIL = '<img src=x onerror="alert(1)">, "quoted"\nline';

@@ -20,13 +20,9 @@ describe('markup', () => {
 
   test('lets other markup, lists of it and numbers through, and nothing for null', () => {
     const items = ['<a>', '<b>'].map((item) => html`<li>${item}</li>`);
-    expect(
-      markupText(
-        html`<ul>
-          ${items}${null}${7}${trustedMarkup('<hr>')}
-        </ul>`,
-      ),
-    ).toBe('<ul><li>&lt;a&gt;</li><li>&lt;b&gt;</li>7<hr></ul>');
+    expect(markupText(html`<ul>${items}${null}${7}${trustedMarkup('<hr>')}</ul>`)).toBe(
+      '<ul><li>&lt;a&gt;</li><li>&lt;b&gt;</li>7<hr></ul>',
+    );
   });
 
   test('never takes what came from JSON for markup', () => {
