@@ -23,7 +23,7 @@ interface Stage {
   readonly script: Script;
   readonly observed: Observed;
   /** How many of the cluster's violations are already in the story. */
-  told: number;
+  recordedViolations: number;
 }
 
 export class ScenarioWorld {
@@ -54,7 +54,7 @@ export class ScenarioWorld {
     const observed = new Observed(firstConfiguration(options));
     const watchers = [observed.watch, ...this.watchers];
     const script = new Script(plan, raftSystem, watchers, options.decisions ?? {}, options.timers === 'still');
-    this.stages.push({ name, nodes: plan.nodes, script, observed, told: 0 });
+    this.stages.push({ name, nodes: plan.nodes, script, observed, recordedViolations: 0 });
     script.advance(0);
     const checks = {
       passed: (description: string, detail: string): void => {
@@ -126,8 +126,9 @@ export class ScenarioWorld {
   private recordViolations(): void {
     for (const stage of this.stages) {
       const { violations } = stage.script;
-      for (const violation of violations.slice(stage.told)) this.story.push({ type: 'violation', violation });
-      stage.told = violations.length;
+      for (const violation of violations.slice(stage.recordedViolations))
+        this.story.push({ type: 'violation', violation });
+      stage.recordedViolations = violations.length;
     }
   }
 }

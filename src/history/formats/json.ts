@@ -87,8 +87,9 @@ function operationEntry(members: Members, line: number, process: number | null):
   const isRead = name === 'read' || name === 'get';
   const common = { line, process, key: key ?? undefined, isFinal: final === true };
   const call = { ...common, time: start, type: 'invoke', name, value: isRead ? undefined : value } as const;
-  const told = WRITES.has(name.toLowerCase()) ? value : (output ?? value);
-  const answer = end === null ? null : ({ ...common, time: end, type: resultOf(members), name, value: told } as const);
+  const returned = WRITES.has(name.toLowerCase()) ? value : (output ?? value);
+  const answer =
+    end === null ? null : ({ ...common, time: end, type: resultOf(members), name, value: returned } as const);
   return { type: 'operation', call, answer };
 }
 

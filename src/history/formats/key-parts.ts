@@ -32,7 +32,7 @@ export function keyParts(recording: Recording, keying: Keying): readonly KeyPart
         : {
             ...operation,
             asked: withoutKey(operation.asked, given, operation.name),
-            told: withoutKey(operation.told, given, operation.name),
+            returned: withoutKey(operation.returned, given, operation.name),
           };
     const number = part.operations.push(own) - 1;
     part.events.push(number);

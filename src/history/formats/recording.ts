@@ -18,7 +18,7 @@ export interface RecordedOperation {
   /** Null if the file ends before the operation does. */
   result: Result | null;
   /** The value in the entry of the result. */
-  told: Data | undefined;
+  returned: Data | undefined;
   /** Null if there is no result. */
   answer: Mention | null;
 }
@@ -135,7 +135,7 @@ class Recorder {
       isFinal,
       call: { line, time },
       result: null,
-      told: undefined,
+      returned: undefined,
       answer: null,
     });
     return null;
@@ -171,7 +171,7 @@ class Recorder {
     }
     this.waiting.delete(process);
     operation.result = type;
-    operation.told = value;
+    operation.returned = value;
     if (type === 'info') return null;
     operation.answer = { line, time };
     if (type === 'ok') this.events.push(~index);
@@ -234,7 +234,7 @@ function operationOf(call: TimedEvent, answer: TimedEvent | null, process: numbe
     isFinal,
     call: { line, time },
     result,
-    told: answer?.value,
+    returned: answer?.value,
     answer: answer === null ? null : { line, time: answer.time },
   };
 }

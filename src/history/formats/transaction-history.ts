@@ -47,7 +47,7 @@ export function tokenOf(data: Data): Token {
 export function transactionType({ operations }: Recording): TransactionHistory['type'] {
   const hasLists = (value: Data | undefined): boolean =>
     isList(value) && value.some((step) => isAccess(step) && (isList(step[2]) || wordOf(step[0]) === 'append'));
-  return operations.some(({ asked, told }) => hasLists(asked) || hasLists(told)) ? 'lists' : 'registers';
+  return operations.some(({ asked, returned }) => hasLists(asked) || hasLists(returned)) ? 'lists' : 'registers';
 }
 
 /**
@@ -55,11 +55,11 @@ export function transactionType({ operations }: Recording): TransactionHistory['
  * contains their values.
  */
 function accessesOf(
-  { asked, told, result, call, answer }: RecordedOperation,
+  { asked, returned, result, call, answer }: RecordedOperation,
   type: TransactionHistory['type'],
 ): readonly Access[] | HistoryProblem {
   const wasAnswered = result === 'ok';
-  const steps = wasAnswered ? told : asked;
+  const steps = wasAnswered ? returned : asked;
   const line = (wasAnswered ? answer?.line : undefined) ?? call.line;
   // A transaction without steps can be written as nil.
   if (steps === null || steps === undefined)

@@ -159,23 +159,23 @@ class Reader {
 
   /** Returns undefined if the answer has no information, or if there is a problem. */
   private answerTo(call: Call, recorded: RecordedOperation): Answer | undefined {
-    const { told, answer } = recorded;
+    const { returned, answer } = recorded;
     const line = answer?.line ?? 0;
-    if (call.type === 'read') return this.seen(this.valueOf(told, recorded), line);
-    if (call.type === 'cas' && typeof told === 'boolean') return told;
+    if (call.type === 'read') return this.seen(this.valueOf(returned, recorded), line);
+    if (call.type === 'cas' && typeof returned === 'boolean') return returned;
     // In Jepsen's histories, a compare-and-set that finds another value fails. In JSON, its result must be
     // true or false.
-    if (call.type === 'cas' && told === undefined && this.dialect.format === 'json') {
+    if (call.type === 'cas' && returned === undefined && this.dialect.format === 'json') {
       this.refuse(line, 'the value of an answered cas must be true (it has set the value) or false', 'none');
       return undefined;
     }
-    const isRestated = told !== undefined && told !== null && told !== true && call.type !== 'delete';
-    if (isRestated && !repeats(recorded.asked, told)) {
+    const isRestated = returned !== undefined && returned !== null && returned !== true && call.type !== 'delete';
+    if (isRestated && !repeats(recorded.asked, returned)) {
       this.refuse(
         line,
         `the result must belong to the ${call.type} that process ${recorded.process} started on line ` +
           `${recorded.call.line} with the value ${dataText(recorded.asked ?? null)}`,
-        dataText(told),
+        dataText(returned),
       );
       return undefined;
     }
@@ -198,16 +198,16 @@ class Reader {
 }
 
 /** Whether a result repeats the value of its call. */
-function repeats(asked: Data | undefined, told: Data): boolean {
-  if (asked === told) return true;
+function repeats(asked: Data | undefined, returned: Data): boolean {
+  if (asked === returned) return true;
   if (
     isList(asked) &&
-    isList(told) &&
+    isList(returned) &&
     asked.length === 2 &&
-    told.length === 2 &&
-    asked[0] === told[0] &&
-    asked[1] === told[1]
+    returned.length === 2 &&
+    asked[0] === returned[0] &&
+    asked[1] === returned[1]
   )
     return true;
-  return asked !== undefined && dataText(asked) === dataText(told);
+  return asked !== undefined && dataText(asked) === dataText(returned);
 }

@@ -20,13 +20,13 @@ export type RequestModel<State = unknown> = Model<State, Request>;
 
 /** Converts a recording to a history. Failed operations are omitted, because they did not take effect. */
 export function requestHistory({ operations, events }: Recording): History<Request> {
-  return convertedHistory(operations, events, ({ process, name, asked, told, result, call, answer }) => {
+  return convertedHistory(operations, events, ({ process, name, asked, returned, result, call, answer }) => {
     if (result === 'fail') return null;
     const isOpen = result !== 'ok';
     return {
       process,
       input: { f: name, value: asked === undefined ? null : plainOf(asked) },
-      output: isOpen || told === undefined ? null : plainOf(told),
+      output: isOpen || returned === undefined ? null : plainOf(returned),
       isOpen,
       call,
       answer: isOpen ? null : answer,

@@ -70,8 +70,8 @@ function shownFindings(
 
 function shownRecorded({ operations }: KeyPart['recording'], number: number): ShownOperation {
   const operation = at(operations, number);
-  const { name, asked, told, result } = operation;
+  const { name, asked, returned, result } = operation;
   const isOpen = result === null || result === 'info';
-  const description = describeRequest({ f: name, value: plainOf(asked ?? null) }, plainOf(told ?? null), isOpen);
+  const description = describeRequest({ f: name, value: plainOf(asked ?? null) }, plainOf(returned ?? null), isOpen);
   return shownOperation(operation, description, isOpen);
 }

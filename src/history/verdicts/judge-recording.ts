@@ -91,10 +91,10 @@ function howTimed({ jumpsBackAt }: Recording): readonly string[] {
 function howCompared({ operations }: Recording): readonly string[] {
   let executed = 0;
   let failed = 0;
-  for (const { name, result, told } of operations) {
+  for (const { name, result, returned } of operations) {
     if (!isCompareAndSet(name)) continue;
     if (result === 'fail') failed += 1;
-    else if (told === false) executed += 1;
+    else if (returned === false) executed += 1;
   }
   return [
     ...(executed === 0

@@ -8,7 +8,7 @@ import { registerOperation } from '../formats/value-history.ts';
 import type { HistoryModelName } from './model-names.ts';
 
 /** Operations that occur in only one model. */
-const TELLING: ReadonlyMap<string, HistoryModelName> = new Map([
+const MODEL_BY_OPERATION: ReadonlyMap<string, HistoryModelName> = new Map([
   ['acquire', 'mutex'],
   ['release', 'mutex'],
   ['transfer', 'bank'],
@@ -33,11 +33,11 @@ export function likelyModel(recording: Recording, keying: Keying): HistoryModelN
   const { operations } = recording;
   const names = new Set(operations.map(({ name }) => name));
   for (const name of names) {
-    const model = TELLING.get(name);
+    const model = MODEL_BY_OPERATION.get(name);
     if (model !== undefined) return model;
   }
   if (names.has('txn')) return transactionType(recording) === 'lists' ? 'list-append' : 'rw-register';
-  const withSteps = operations.find(({ asked, told }) => isSteps(asked) || isSteps(told));
+  const withSteps = operations.find(({ asked, returned }) => isSteps(asked) || isSteps(returned));
   if (withSteps !== undefined) return ambiguous(withSteps, 'rw-register or long-fork');
   const foreign = operations.find(({ name }) => registerOperation(name) === undefined);
   if (foreign === undefined)

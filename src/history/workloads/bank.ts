@@ -30,17 +30,17 @@ function judgeBank(recording: Recording, options: WorkloadOptions): WorkloadVerd
   let first: number | null = null;
   let { total } = options;
   for (const number of numbersOf(recording, 'read', wasAnswered)) {
-    const { told, answer } = at(recording.operations, number);
-    if (!isMap(told))
+    const { returned, answer } = at(recording.operations, number);
+    if (!isMap(returned))
       return {
         type: 'refused',
         problem: historyProblem(
           answer?.line ?? 0,
           'a read of a bank must return a map of accounts and balances',
-          dataText(told ?? null),
+          dataText(returned ?? null),
         ),
       };
-    const balances: Balances = new Map(entriesOf(told).map(([account, balance]) => [keyText(account), balance]));
+    const balances: Balances = new Map(entriesOf(returned).map(([account, balance]) => [keyText(account), balance]));
     accounts ??= [...balances.keys()];
     first ??= number;
     const sum = sumOf(balances);

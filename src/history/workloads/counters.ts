@@ -22,8 +22,8 @@ export const pnCounter: Workload = {
 };
 
 function checkNumbers({ operations }: Recording, onlyGrows: boolean): WorkloadVerdict | null {
-  for (const { name, asked, told, result, call, answer } of operations) {
-    const [value, line] = name === 'add' ? [asked, call.line] : [result === 'ok' ? told : 0, answer?.line ?? 0];
+  for (const { name, asked, returned, result, call, answer } of operations) {
+    const [value, line] = name === 'add' ? [asked, call.line] : [result === 'ok' ? returned : 0, answer?.line ?? 0];
     if (typeof value !== 'number')
       return {
         type: 'refused',
@@ -48,7 +48,7 @@ function checkNumbers({ operations }: Recording, onlyGrows: boolean): WorkloadVe
 }
 
 const amountOf = ({ asked }: RecordedOperation): number => (typeof asked === 'number' ? asked : 0);
-const seenBy = ({ told }: RecordedOperation): number => (typeof told === 'number' ? told : 0);
+const seenBy = ({ returned }: RecordedOperation): number => (typeof returned === 'number' ? returned : 0);
 
 function judgeCounter({ operations, events }: Recording): WorkloadVerdict {
   const findings: Finding[] = [];

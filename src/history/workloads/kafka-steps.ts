@@ -23,10 +23,10 @@ const POLLED = 'a poll must return a value such as [["poll", {"key": [[offset, "
 
 /** Without an answer, only what was sent is known. */
 export function kafkaSteps(operation: RecordedOperation): Readable<{ readonly steps: readonly KafkaStep[] }> {
-  const { name, asked, told, call, answer } = operation;
+  const { name, asked, returned, call, answer } = operation;
   const isAnswered = operation.result === 'ok';
   if ((name !== 'send' && name !== 'poll') || (name === 'poll' && !isAnswered)) return { ok: true, steps: [] };
-  const value = isAnswered ? told : asked;
+  const value = isAnswered ? returned : asked;
   const steps = isList(value) ? value.map((step) => stepsOf(step, name, isAnswered)) : [null];
   const known = steps.filter((step) => step !== null);
   if (known.length === steps.length) return { ok: true, steps: known.flat() };

@@ -23,15 +23,15 @@ function judgeLongFork(recording: Recording): WorkloadVerdict {
   const written = writtenValues(recording);
   const findings: Finding[] = [];
   for (const number of ['read', 'txn'].flatMap((name) => numbersOf(recording, name, wasAnswered))) {
-    const { told, answer } = at(recording.operations, number);
-    const accesses = Array.isArray(told) ? told : [];
+    const { returned, answer } = at(recording.operations, number);
+    const accesses = Array.isArray(returned) ? returned : [];
     if (!accesses.every(isAccess))
       return {
         type: 'refused',
         problem: historyProblem(
           answer?.line ?? 0,
           'a read must return a list such as [[:r 1 nil] [:r 2 1]]',
-          dataText(told ?? null),
+          dataText(returned ?? null),
         ),
       };
     const reads = accesses.filter(([type]) => ['r', 'read'].includes(wordOf(type) ?? ''));

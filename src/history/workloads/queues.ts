@@ -30,15 +30,15 @@ function judgeQueue({ operations, events }: Recording): WorkloadVerdict {
   const findings: Finding[] = [];
   for (const event of events) {
     const number = event < 0 ? ~event : event;
-    const { name, asked, told, result } = at(operations, number);
+    const { name, asked, returned, result } = at(operations, number);
     if (name === 'enqueue' && event >= 0 && result !== 'fail') {
       const value = identity(asked);
       inside.set(value, (inside.get(value) ?? 0) + 1);
       addTo(past, value, number);
     }
     // A dequeue that returned null found the queue empty.
-    if (name !== 'dequeue' || event >= 0 || told === null) continue;
-    const value = identity(told);
+    if (name !== 'dequeue' || event >= 0 || returned === null) continue;
+    const value = identity(returned);
     const count = inside.get(value) ?? 0;
     const before = past.get(value);
     if (count > 0) inside.set(value, count - 1);
@@ -73,16 +73,16 @@ function judgeTotalQueue(recording: Recording): WorkloadVerdict {
     if (wasAnswered(operation)) addTo(acknowledged, identity(operation.asked), number);
   }
   for (const number of numbersOf(recording, 'dequeue', wasAnswered)) {
-    const { told } = at(operations, number);
-    if (told !== null) addTo(dequeued, identity(told), number);
+    const { returned } = at(operations, number);
+    if (returned !== null) addTo(dequeued, identity(returned), number);
   }
   for (const number of numbersOf(recording, 'drain', wasAnswered)) {
-    const { told, answer } = at(operations, number);
-    const items = told === null ? [] : itemsOf(told);
+    const { returned, answer } = at(operations, number);
+    const items = returned === null ? [] : itemsOf(returned);
     if (items === null)
       return {
         type: 'refused',
-        problem: historyProblem(answer?.line ?? 0, 'a drain must return a list', dataText(told ?? null)),
+        problem: historyProblem(answer?.line ?? 0, 'a drain must return a list', dataText(returned ?? null)),
       };
     for (const item of items) addTo(dequeued, identity(item), number);
   }

@@ -36,15 +36,15 @@ interface SetRead {
 function readsOf(recording: Recording): readonly SetRead[] | Extract<WorkloadVerdict, { type: 'refused' }> {
   const reads: SetRead[] = [];
   for (const number of numbersOf(recording, 'read', wasAnswered)) {
-    const { told, answer } = at(recording.operations, number);
-    const items = told === null ? [] : itemsOf(told);
+    const { returned, answer } = at(recording.operations, number);
+    const items = returned === null ? [] : itemsOf(returned);
     if (items === null)
       return {
         type: 'refused',
         problem: historyProblem(
           answer?.line ?? 0,
           'a read of a set must return a set or a list',
-          told === undefined ? null : dataText(told),
+          returned === undefined ? null : dataText(returned),
         ),
       };
     reads.push({ number, elements: items.map(identity) });

@@ -9,7 +9,7 @@ export const uniqueIds: Workload = { operations: ['generate'], judge: judgeUniqu
 function judgeUniqueIds(recording: Recording): WorkloadVerdict {
   const seen = new Map<string, number[]>();
   for (const number of numbersOf(recording, 'generate', wasAnswered)) {
-    const id = identity(at(recording.operations, number).told);
+    const id = identity(at(recording.operations, number).returned);
     addTo(seen, id, number);
   }
   const repeated = [...seen].filter(([, numbers]) => numbers.length > 1);

@@ -56,7 +56,7 @@ function subject({ plan: { system, mutant } }: Case): string {
 
 function sizeText(testCase: Case): string {
   const { faults, operations, decisions, nodes, clients } = sizeOf(testCase);
-  const luck = {
+  const fixed = {
     seeded: `everything else is drawn from seed ${printable(testCase.plan.seed)}`,
     calm: 'everything else is fault-free',
     still: 'everything else is fault-free, without election timeouts',
@@ -69,7 +69,7 @@ function sizeText(testCase: Case): string {
     [decisions, 'decision'],
   ];
   const there = parts.filter(([count]) => count > 0).map(([count, noun]) => counted(count, noun));
-  return `${enumerated(there)}; ${luck}`;
+  return `${enumerated(there)}; ${fixed}`;
 }
 
 function whereLines({ file, words }: SurvivalTextOptions): readonly string[] {

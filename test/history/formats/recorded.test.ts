@@ -20,8 +20,8 @@ describe.skipIf(!hasRecordedHistories)(withRecordedHistories('a recorded history
   });
 
   test('is of the format that its name and beginning tell', () => {
-    const told = recordedFiles().map((recorded) => guessFormat(recorded.file, textOfRecorded(recorded)));
-    expect(told).toEqual(recordedFiles().map(({ format }) => format));
+    const returned = recordedFiles().map((recorded) => guessFormat(recorded.file, textOfRecorded(recorded)));
+    expect(returned).toEqual(recordedFiles().map(({ format }) => format));
   });
 
   test('that is cut in the middle of a line is refused on that line', () => {

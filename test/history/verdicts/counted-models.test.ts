@@ -15,12 +15,12 @@ function verdictOn(
   options: Partial<JudgeRequest> = {},
 ): string {
   const lines = operations.flatMap((operation, process) => {
-    const [, name = '', asked = '', mark = '', told = ''] =
+    const [, name = '', asked = '', mark = '', returned = ''] =
       /^(\S+)(?: (?!->|!)(.*?))?(?: (->|!)(?: (.*))?)?$/.exec(operation) ?? [];
     const call = `${process} :invoke :${name} ${asked === '' ? 'nil' : asked}`;
     return mark === ''
       ? [call]
-      : [call, `${process} :${mark === '!' ? 'fail' : 'ok'} :${name} ${told === '' ? asked || 'nil' : told}`];
+      : [call, `${process} :${mark === '!' ? 'fail' : 'ok'} :${name} ${returned === '' ? asked || 'nil' : returned}`];
   });
   return verdictOnLines(model, lines, options);
 }
@@ -333,12 +333,12 @@ describe('the successive operations of a client of a log', () => {
   const [polledAll, polled7, polled8, polled9] = ['[0 7] [1 8] [2 9]', '[0 7]', '[1 8]', '[2 9]'].map(
     (messages) => `[[:poll {1 [${messages}]}]]`,
   );
-  const verdict = (...operations: readonly (readonly [name: string, told: string | undefined])[]): string => {
+  const verdict = (...operations: readonly (readonly [name: string, returned: string | undefined])[]): string => {
     const sent = [7, 8, 9].map(
       (value, offset) => `0 :invoke :send [[:send 1 ${value}]]\n0 :ok :send [[:send 1 [${offset} ${value}]]]`,
     );
     const seen = `1 :invoke :poll [[:poll]]\n1 :ok :poll ${polledAll ?? ''}`;
-    const own = operations.map(([name, told]) => `2 :invoke :${name} nil\n2 :ok :${name} ${told ?? ''}`);
+    const own = operations.map(([name, returned]) => `2 :invoke :${name} nil\n2 :ok :${name} ${returned ?? ''}`);
     return verdictOnLines('kafka', [...sent, seen, ...own]);
   };
 
@@ -358,7 +358,7 @@ describe('the successive operations of a client of a log', () => {
       'violation; nonmonotonic poll: ' +
         'successive polls of one client for key 1 returned 8 (offset 1) and then 8 (offset 1)',
     );
-    const sends = ['[[:send 1 [5 "a"]]]', '[[:send 1 [4 "b"]]]'].map((told) => ['send', told] as const);
+    const sends = ['[[:send 1 [5 "a"]]]', '[[:send 1 [4 "b"]]]'].map((returned) => ['send', returned] as const);
     expect(verdict(...sends)).toBe(
       'violation; nonmonotonic send: ' +
         'successive sends of one client for key 1 returned "a" (offset 5) and then "b" (offset 4)',

@@ -42,7 +42,7 @@ export class HistoryRecorder {
         isFinal,
         call: { line: event, time: null },
         result: null,
-        told: undefined,
+        returned: undefined,
         answer: null,
       }) - 1;
     this.events.push(number);
@@ -75,15 +75,15 @@ export class HistoryRecorder {
       return;
     }
     operation.answer = { line: event, time: null };
-    const told = answer.type === 'ok' ? this.toldBy(body, answer.result) : null;
-    operation.result = told === null ? 'fail' : 'ok';
-    if (told === null) return;
-    operation.told = told.told;
+    const returned = answer.type === 'ok' ? this.returnedBy(body, answer.result) : null;
+    operation.result = returned === null ? 'fail' : 'ok';
+    if (returned === null) return;
+    operation.returned = returned.returned;
     this.events.push(~number);
   }
 
   /** Null: the request had no effect. Only reads have a result if the key does not exist. */
-  private toldBy(body: JsonObject, reply: JsonObject): RecordedRequest | null {
+  private returnedBy(body: JsonObject, reply: JsonObject): RecordedRequest | null {
     return reply['type'] === 'error' && body['type'] !== 'read' ? null : this.workload.recorded(body, reply);
   }
 }

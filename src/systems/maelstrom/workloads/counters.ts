@@ -28,7 +28,7 @@ function counterOf(least: number, most: number): Omit<MaelstromWorkload, 'descri
     model: 'pn-counter',
     recorded: ({ type, delta = 0 }, reply) =>
       type === 'read'
-        ? { name: 'read', asked: null, ...(reply === null ? {} : { told: dataOfJson(reply['value'] ?? null) }) }
+        ? { name: 'read', asked: null, ...(reply === null ? {} : { returned: dataOfJson(reply['value'] ?? null) }) }
         : { name: 'add', asked: dataOfJson(delta) },
   };
 }

@@ -36,13 +36,13 @@ export const kafka: MaelstromWorkload = {
         return {
           name: 'send',
           asked: step('send', key, msg),
-          ...(reply === null ? {} : { told: step('send', key, [reply['offset'] ?? null, msg]) }),
+          ...(reply === null ? {} : { returned: step('send', key, [reply['offset'] ?? null, msg]) }),
         };
       case 'poll':
         return {
           name: 'poll',
           asked: step('poll'),
-          ...(reply === null ? {} : { told: step('poll', withoutNull(reply['msgs'] ?? {})) }),
+          ...(reply === null ? {} : { returned: step('poll', withoutNull(reply['msgs'] ?? {})) }),
         };
       case 'list_committed_offsets':
         return { name: 'assign', asked: dataOfJson(request['keys'] ?? []) };

@@ -30,7 +30,7 @@ export const linKv: MaelstromWorkload = {
       name: typeIn(request),
       key: dataOfJson(key),
       asked: dataOfJson(asked),
-      ...(reply === null ? {} : { told: type === 'read' ? dataOfJson(valueIn(reply)) : dataOfJson(asked) }),
+      ...(reply === null ? {} : { returned: type === 'read' ? dataOfJson(valueIn(reply)) : dataOfJson(asked) }),
     };
   },
 };

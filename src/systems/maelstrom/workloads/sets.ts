@@ -34,7 +34,7 @@ function setOf({
         ? {
             name: 'read',
             asked: null,
-            ...(reply === null ? {} : { told: distinct(dataOfJson(reply[elements] ?? null)) }),
+            ...(reply === null ? {} : { returned: distinct(dataOfJson(reply[elements] ?? null)) }),
           }
         : { name: 'add', asked: dataOfJson(request[element] ?? null) },
   };

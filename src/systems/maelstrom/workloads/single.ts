@@ -29,6 +29,6 @@ export const uniqueIds: MaelstromWorkload = {
   recorded: (_request, reply) => ({
     name: 'generate',
     asked: null,
-    ...(reply === null ? {} : { told: dataOfJson(reply['id'] ?? null) }),
+    ...(reply === null ? {} : { returned: dataOfJson(reply['id'] ?? null) }),
   }),
 };

@@ -43,11 +43,11 @@ function transactions(write: 'append' | 'w', unwritten: Data = null): Omit<Maels
     recorded: ({ txn = null }, reply) => ({
       name: 'txn',
       asked: dataOfJson(txn),
-      ...(reply === null ? {} : { told: withNull(dataOfJson(reply['txn'] ?? null), unwritten) }),
+      ...(reply === null ? {} : { returned: withNull(dataOfJson(reply['txn'] ?? null), unwritten) }),
     }),
     mistakeIn({ txn = null }, { txn: completed = null }) {
-      const [asked, told] = [stepsOf(dataOfJson(txn)), stepsOf(dataOfJson(completed))];
-      return asked === told
+      const [asked, returned] = [stepsOf(dataOfJson(txn)), stepsOf(dataOfJson(completed))];
+      return asked === returned
         ? null
         : 'the reply must contain the steps of the request: ' +
             `${JSON.stringify(txn)}, but has ${JSON.stringify(completed)}`;

@@ -67,5 +67,5 @@ export interface RecordedRequest {
   readonly name: string;
   readonly key?: Data;
   readonly asked: Data;
-  readonly told?: Data;
+  readonly returned?: Data;
 }
