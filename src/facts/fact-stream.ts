@@ -5,7 +5,7 @@
  */
 import { at } from '../base/assert.ts';
 import type { Facts } from './facts.ts';
-import { type Teller, tellerOf } from './tellers.ts';
+import { FACTS, type Listener, type Teller, tellerOf } from './tellers.ts';
 
 /** A plain object, or an instance with methods. */
 export interface NamedListener extends Partial<Facts> {
@@ -30,9 +30,16 @@ export class FactStream {
     );
   }
 
-  /** Copies the functions of `listener`, because a user may change that object later. */
-  add(owner: string, listener: Partial<Facts>): void {
-    this.connect([{ ...listener }], [owner]);
+  /**
+   * Takes the functions that `listener` has or inherits at this time, because a user may change that object later.
+   * They are called as its methods.
+   */
+  add(owner: string, listener: Listener): void {
+    const bound = FACTS.flatMap((fact) => {
+      const hear = listener[fact];
+      return typeof hear === 'function' ? [[fact, hear.bind(listener)] as const] : [];
+    });
+    this.connect([Object.fromEntries(bound)], [owner]);
   }
 
   /** Removes all listeners of an owner. */
@@ -42,7 +49,7 @@ export class FactStream {
     }
   }
 
-  private connect(listeners: readonly Partial<Facts>[], owners: readonly string[]): Teller {
+  private connect(listeners: readonly Listener[], owners: readonly string[]): Teller {
     const teller = tellerOf(listeners, (place, error) => this.blame(at(owners, place), error));
     const last = this.groups.at(-1);
     if (last !== undefined) last.teller.next = teller;

@@ -26,7 +26,7 @@ export interface Teller extends Facts {
 type TellerClass = new (listeners: readonly Listener[], onThrow: OnThrow) => Teller;
 
 const UNHEARD = new Facts();
-const FACTS = Object.keys(UNHEARD).filter((name): name is keyof Facts => name in UNHEARD);
+export const FACTS = Object.keys(UNHEARD).filter((name): name is keyof Facts => name in UNHEARD);
 
 /** The classes that were generated so far. Null if generated code is forbidden. */
 let classes: { readonly kinds: readonly unknown[]; readonly Generated: TellerClass }[] | null = [];

@@ -54,6 +54,24 @@ test('an added listener keeps a name of its own', () => {
   expect(seen).toEqual(['mine']);
 });
 
+test('an added instance hears facts through its own and its inherited methods, which change the instance', () => {
+  class Derived extends Counter {
+    #refused = 0;
+    get refused() {
+      return this.#refused;
+    }
+    onRefusedToRun(id: number) {
+      this.#refused += id;
+    }
+  }
+  const listener = new Derived();
+  const { facts, stream, thrown } = streamOf([]);
+  stream.add('instance', listener);
+  facts.onHeal();
+  facts.onRefusedToRun(3);
+  expect([listener.heals, listener.refused, thrown]).toEqual([1, 3, []]);
+});
+
 test.each([undefined, null, false])('a member that is %s is not called', (onHeal) => {
   const { facts, stream, thrown } = streamOf([]);
   stream.add('empty', { onHeal } as unknown as Partial<Facts>);
