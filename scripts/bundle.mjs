@@ -57,6 +57,8 @@ async function bundle(options) {
     format: 'esm',
     platform: 'node',
     target: 'node20',
+    sourcemap: true,
+    sourcesContent: false,
     metafile: true,
     write: false,
     logLevel: 'warning',

@@ -1,22 +1,29 @@
 // Declares the top-level functions, constants and imports of bundles as `const`.
 //
 // esbuild declares constants and classes with `var`. V8 assumes that every top-level name of a module may change,
-// unless it is a `const`, and so it loads and checks the name at each use. This costs a run about 7 % of its time.
+// unless it is a `const`, and so it loads and checks the name at each use. See ADR 23.
 // Only code from src/ is changed: it has no cyclic imports, so no constant is used before it is initialised.
 
 import { dirname, join } from 'node:path';
+import remapping from '@jridgewell/remapping';
 import { parse } from 'acorn';
+import MagicString from 'magic-string';
 
-/** Takes the output files of esbuild, and returns the new text of each by its path. */
+/** Takes the output files of esbuild, each bundle with its source map. Returns the new text of each by its path. */
 export function withConstants(files) {
-  const bundles = new Map(files.map(({ path, text }) => [path, analysed(text)]));
-  const isConstantIn = (path, name) => bundles.get(path)?.exported.has(name) ?? false;
-  return new Map(
-    [...bundles].map(([path, bundle]) => [
-      path,
-      rewritten(bundle, (from, name) => isConstantIn(join(dirname(path), from), name)),
-    ]),
+  const texts = new Map(files.map(({ path, text }) => [path, text]));
+  const bundles = new Map(
+    [...texts].filter(([path]) => !path.endsWith('.map')).map(([path, text]) => [path, analysed(text)]),
   );
+  const isConstantIn = (path, name) => bundles.get(path)?.exported.has(name) ?? false;
+  for (const [path, bundle] of bundles) {
+    const code = rewritten(bundle, (from, name) => isConstantIn(join(dirname(path), from), name));
+    if (!code.hasChanged()) continue;
+    const maps = [code.generateDecodedMap({ hires: 'boundary' }), texts.get(`${path}.map`)];
+    texts.set(path, code.toString());
+    texts.set(`${path}.map`, remapping(maps, () => null, { excludeContent: true }).toString());
+  }
+  return texts;
 }
 
 /** Finds the top-level statements that can become constants, and the exports that they declare. */
@@ -66,27 +73,21 @@ const TARGETS = {
 
 /** Functions and imports can be used before their place in the text, so their constants move to the top. */
 function rewritten({ text, body, constants }, isConstantImport) {
-  const top = [];
-  const edits = [];
+  const code = new MagicString(text);
+  const top = /^#!.*\n/.exec(text)?.[0].length ?? 0;
   for (const { specifiers, source } of body.filter(({ type }) => type === 'ImportDeclaration')) {
     for (const { start, end, imported, local } of specifiers) {
       if (imported === undefined || !isConstantImport(source.value, imported.name)) continue;
-      edits.push({ start, end, replacement: `${imported.name} as ${local.name}$imported` });
-      top.push(`const ${local.name} = ${local.name}$imported;\n`);
+      code.update(start, end, `${imported.name} as ${local.name}$imported`);
+      code.appendLeft(top, `const ${local.name} = ${local.name}$imported;\n`);
     }
   }
   for (const [name, { type, start, end }] of constants) {
-    const isFunction = type === 'FunctionDeclaration';
-    if (isFunction) top.push(`const ${name} = ${text.slice(start, end)};\n`);
-    edits.push(
-      isFunction ? { start, end, replacement: '' } : { start, end: start + 'var'.length, replacement: 'const' },
-    );
+    if (type === 'FunctionDeclaration') {
+      code.prependRight(start, `const ${name} = `).appendLeft(end, ';\n').move(start, end, top);
+    } else {
+      code.update(start, start + 'var'.length, 'const');
+    }
   }
-  let position = /^#!.*\n/.exec(text)?.[0].length ?? 0;
-  const parts = [text.slice(0, position), ...top];
-  for (const { start, end, replacement } of edits.sort((one, other) => one.start - other.start)) {
-    parts.push(text.slice(position, start), replacement);
-    position = end;
-  }
-  return [...parts, text.slice(position)].join('');
+  return code;
 }

@@ -10,6 +10,7 @@ import { programVersion } from '../run/version.ts';
 import type { Command } from './command.ts';
 import { COMMANDS, type Entry } from './commands.ts';
 import { CliError, EXIT, usageError } from '../io/exit.ts';
+import { sourceStack } from '../io/source-stack.ts';
 import { commandLine, programName } from '../io/invocation.ts';
 
 /**
@@ -45,10 +46,7 @@ export async function main(argv: readonly string[]): Promise<number> {
       process.stderr.write(`whitewater: ${error.message}\n`);
       return error.exitCode;
     }
-    process.stderr.write(
-      'whitewater: this is a bug in whitewater: ' +
-        `${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`,
-    );
+    process.stderr.write(`whitewater: this is a bug in whitewater: ${sourceStack(error)}\n`);
     return EXIT.failure;
   }
 }

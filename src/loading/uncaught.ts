@@ -3,6 +3,7 @@
  * Otherwise Node.js would end the process with exit code 1, which stands for a violation.
  */
 import { EXIT } from '../io/exit.ts';
+import { sourceStack } from '../io/source-stack.ts';
 import { userErrorLine } from './user-error.ts';
 
 /** The name for messages of the user's module that was loaded last. */
@@ -24,7 +25,7 @@ export function guardErrors(): void {
     const text =
       userCode !== null
         ? `${userCode}: its code threw an error that nothing caught:\n${userErrorLine(error)}`
-        : `this is a bug in whitewater: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
+        : `this is a bug in whitewater: ${sourceStack(error)}`;
     process.stderr.write(`whitewater: ${text}\n`);
     process.exit(userCode === null ? EXIT.failure : EXIT.usage);
   });

@@ -3,15 +3,17 @@ import { fileURLToPath } from 'node:url';
 import { printable } from '../base/printable.ts';
 import { reasonOf } from '../io/exit.ts';
 import { shown } from '../io/invocation.ts';
-import { packageUrl } from '../io/package-files.ts';
+import { packagePath, packageUrl } from '../io/package-files.ts';
 
-/** Parts of stack frames that belong to Node.js or to this program. */
+/** Parts of stack frames that belong to Node.js or to this program. With source maps, frames name its sources. */
 const NOT_OF_USER: readonly string[] = [
   'node:',
   packageUrl('dist/cli/').href,
   packageUrl('dist/campaign/').href,
   packageUrl('dist/loading/').href,
   packageUrl('dist/chunks/').href,
+  packagePath('src/'),
+  packagePath('node_modules/'),
 ];
 
 /** Returns an indented line, such as `  my-system.ts:12:7: mine`. */

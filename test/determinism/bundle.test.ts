@@ -1,21 +1,21 @@
 // The build rewrites its bundles (scripts/constants.mjs). That must not change what the program does.
+// bundle.long.test.ts compares more runs.
 
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
-import type * as Package from '../../src/index.ts';
-import { run } from '../../src/run/run.ts';
+import { expect, test } from 'vitest';
 import { drawCase } from '../../src/run/plans/swarm.ts';
+import { run } from '../../src/run/run.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
+import { bundled, imported } from '../support/bundled.ts';
+import { folder } from '../support/folder.ts';
 
 interface Script {
   readonly withConstants: (files: readonly { path: string; text: string }[]) => ReadonlyMap<string, string>;
 }
 
-const imported = <Module>(path: string) => import(new URL(`../../${path}`, import.meta.url).href) as Promise<Module>;
-
+const EMPTY_MAP = JSON.stringify({ version: 3, sources: [], names: [], mappings: '' });
 const SHARED = `
 // src/counter.ts
 var count = 0;
@@ -36,23 +36,25 @@ console.log(count, pair, early);
 
 test('only names of our own code that never change become constants', async () => {
   const { withConstants } = await imported<Script>('scripts/constants.mjs');
-  const folder = mkdtempSync(join(tmpdir(), 'whitewater-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const main = join(folder, 'main.mjs');
-  const bundles = withConstants([
-    { path: join(folder, 'shared.mjs'), text: SHARED },
+  const directory = folder();
+  const main = join(directory, 'main.mjs');
+  const files = [
+    { path: join(directory, 'shared.mjs'), text: SHARED },
     { path: main, text: MAIN },
-  ]);
+  ];
+  const bundles = withConstants(files.flatMap((file) => [file, { path: `${file.path}.map`, text: EMPTY_MAP }]));
   for (const [path, text] of bundles) writeFileSync(path, text);
   const constants = [...[...bundles.values()].join('\n').matchAll(/^const (\w+)/gm)].map(([, name]) => name);
   expect(constants).toEqual(['twice', 'raise', 'STEP', 'more']);
   expect(execFileSync(process.execPath, [main], { encoding: 'utf8', env: {} })).toBe('2 2 set\n');
 });
 
-test('the rewritten bundles and the source give the same outcome in every profile', async () => {
-  const bundled = await imported<typeof Package>('dist/index.js');
+test('the bundles of the package are rewritten', () => {
   const chunks = readdirSync('dist/chunks').map((name) => readFileSync(join('dist/chunks', name), 'utf8'));
   expect(chunks.some((text) => text.includes('const drive = function drive('))).toBe(true);
+});
+
+test('the bundles and the source give the same outcome in every profile', () => {
   for (const profile of raftSystem.profiles) {
     const testCase = drawCase(raftSystem, profile, 1, 'outcome', {});
     expect(bundled.run(testCase, bundled.raftSystem)).toEqual(run(testCase, raftSystem));

@@ -93,7 +93,7 @@ function describeError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const where = error.stack
     ?.split('\n')
-    .find((line) => /^\s+at .*play/.test(line))
+    .find((line) => /^\s+at [^(/]*play/.test(line))
     ?.trim();
   return `${error.name}: ${error.message}${where === undefined ? '' : ` (${where})`}`;
 }
