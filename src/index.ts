@@ -75,7 +75,9 @@ export type {
   Vocabulary,
 } from './protocol.ts';
 export type { Draw } from './kernel/choices.ts';
-export type { CrashDamage, DiskFailure, LossReason, Moment, Observer } from './kernel/observer.ts';
+export type { CrashDamage } from './kernel/disk.ts';
+export type { LossReason } from './kernel/network.ts';
+export type { DiskFailure, Moment, Observer } from './kernel/observer.ts';
 export type { Occurrence } from './kernel/occurrence.ts';
 export type { Point } from './kernel/triggers.ts';
 export type { ClientScript, Workload } from './kernel/workload.ts';

@@ -8,7 +8,7 @@
  * the world executes the step's effects, come the entries that were applied, the records that became durable, promises
  * and answers. A crash may prevent some of these.
  */
-import type { CrashDamage } from '../kernel/observer.ts';
+import type { CrashDamage } from '../kernel/disk.ts';
 import type { Micros, NodeId, RequestId } from '../protocol.ts';
 import type {
   AnsweredValue,

@@ -6,7 +6,7 @@
  * its value is and whatever faults there are; a value from a table consumes the draw that it replaces.
  */
 import type { CombinedDecision, Decision } from './decisions/decision.ts';
-import type { Json, Ppm } from './plan.ts';
+import type { Json, Ppm } from './plan-parts.ts';
 
 export interface Choices {
   /** Whether decisions are recorded or taken from a table, so that they need their ordinals. */

@@ -17,8 +17,7 @@ import { missingRecord } from './decisions/missing-record.ts';
 import { survivingRecords } from './decisions/surviving-records.ts';
 import { syncTime } from './decisions/sync-time.ts';
 import { tornRecord } from './decisions/torn-record.ts';
-import type { CrashDamage } from './observer.ts';
-import type { DiskSettings, Latency } from './plan.ts';
+import type { DiskSettings, Latency } from './plan-parts.ts';
 
 export const TORN: Damaged = { type: 'damaged', synced: false };
 const ROTTEN: Damaged = { type: 'damaged', synced: true };
@@ -32,6 +31,15 @@ export interface PendingWrite {
   readonly length: number;
   /** The event that requested it. */
   readonly cause: number;
+}
+
+/** What a crash did to the journal. `kept` of the `unsynced` records remain, and the next one may be torn. */
+export interface CrashDamage {
+  readonly unsynced: number;
+  readonly kept: number;
+  readonly torn: boolean;
+  /** How many of the unsynced records the disk had reported as durable. Absent: none. */
+  readonly lied?: number;
 }
 
 /** A disk is also the queue entry for the end of its running sync. */

@@ -7,9 +7,10 @@ import { assert, unreachable } from '../base/assert.ts';
 import { digestJson } from '../base/digest.ts';
 import type { Answer, Effect } from '../protocol.ts';
 import type { PendingWrite } from './disk.ts';
+import type { NodeProcess } from './node-process.ts';
 import type { Fault } from './plan.ts';
 import type { Watch } from './triggers.ts';
-import type { NodeProcess, World } from './world.ts';
+import type { World } from './world.ts';
 
 type Of<Type extends Effect['type']> = Effect & { readonly type: Type };
 

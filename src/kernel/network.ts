@@ -10,9 +10,7 @@ import { AssertionError } from '../base/assert.ts';
 import type { Micros, NodeId, Protocol } from '../protocol.ts';
 import type { Chooser, Choices } from './choices.ts';
 import { messageFate } from './decisions/message-fate.ts';
-import type { Hooks } from './hooks.ts';
-import type { LossReason } from './observer.ts';
-import type { NetworkSettings } from './plan.ts';
+import type { NetworkSettings } from './plan-parts.ts';
 
 /** The most messages that a closed link holds. Further ones are lost. */
 const HELD_LIMIT = 256;
@@ -80,9 +78,16 @@ export class Link {
   }
 }
 
+export type LossReason = 'lost' | 'cut' | 'down' | 'dropped';
+
 /** What the world does for the network. */
 export interface NetworkHost {
-  readonly hooks: Hooks;
+  /** The methods of `Observer` that the network calls. */
+  readonly hooks: {
+    linkChanged?(from: NodeId, to: NodeId, open: boolean): void;
+    duplicated?(from: NodeId, to: NodeId, message: Message): void;
+    undelivered?(from: NodeId, to: NodeId, message: Message, reason: LossReason, sentAt: number): void;
+  };
   push(timeUs: Micros, envelope: Envelope): void;
   /**
    * Queues arrivals before everything else that is due now, in this order, so that no message overtakes the

@@ -4,6 +4,8 @@
  * node, and draws no random numbers. Every method is optional, and the simulator calls only those that exist.
  */
 import type { Answer, Damaged, Effect, Micros, NodeEvent, NodeId, RequestId, Vocabulary } from '../protocol.ts';
+import type { CrashDamage } from './disk.ts';
+import type { LossReason } from './network.ts';
 import type { Occurrence } from './occurrence.ts';
 import type { FaultAction, PhaseName } from './plan.ts';
 
@@ -24,8 +26,6 @@ export interface Moment {
    */
   readonly freeSinceUs?: Micros;
 }
-
-export type LossReason = 'lost' | 'cut' | 'down' | 'dropped';
 
 export interface Observer<V extends Vocabulary = Vocabulary> {
   /** An event begins. The calls up to the next event belong to it, or report what happens between the two. */
@@ -113,12 +113,3 @@ export interface Observer<V extends Vocabulary = Vocabulary> {
 
 /** The disk had no space for a write, or a sync returned an error. */
 export type DiskFailure = 'no-room' | 'sync-error';
-
-/** What a crash did to the journal. `kept` of the `unsynced` records remain, and the next one may be torn. */
-export interface CrashDamage {
-  readonly unsynced: number;
-  readonly kept: number;
-  readonly torn: boolean;
-  /** How many of the unsynced records the disk had reported as durable. Absent: none. */
-  readonly lied?: number;
-}

@@ -11,11 +11,10 @@ import type { BootContext, Booted, Effect, Micros, NodeId, RequestId } from '../
 import type { Choices } from './choices.ts';
 import { TORN } from './disk.ts';
 import { execute } from './effects.ts';
-import type { TimedFault } from './faults/fault-type.ts';
 import type { Envelope } from './network.ts';
 import type { Moment } from './observer.ts';
 import { KIND } from './occurrence.ts';
-import type { FaultAction, Plan, Reseed } from './plan.ts';
+import type { FaultAction, Plan, Reseed, TimedFault } from './plan.ts';
 import { surface, type Turn } from './surface.ts';
 import { type SimulatedSystem, type Watchers, World } from './world.ts';
 

@@ -10,10 +10,11 @@ import type { Client } from './client.ts';
 import type { Disk } from './disk.ts';
 import { release, syncNext } from './effects.ts';
 import type { Envelope } from './network.ts';
+import type { NodeProcess, NodeTask, NodeTimer, RequestArrival, Resumption } from './node-process.ts';
 import { KIND } from './occurrence.ts';
 import { Recovery } from './recovery.ts';
-import type { AnswerArrival, FaultEnd, NodeTimer, RequestArrival, Resumption, Task } from './tasks.ts';
-import type { NodeProcess, World } from './world.ts';
+import type { AnswerArrival, FaultEnd, Task } from './tasks.ts';
+import type { World } from './world.ts';
 
 /** A node must act: it boots from the records on its disk, or handles an event. */
 export type Turn =
@@ -220,7 +221,7 @@ function tick(world: World, recovery: Pick<Recovery, 'advance'>): null {
 }
 
 /** If the node is paused, keeps the entry until the pause ends. Returns whether it does. */
-function deferred(world: World, process: NodeProcess, task: Task, cause: number): boolean {
+function deferred(world: World, process: NodeProcess, task: NodeTask, cause: number): boolean {
   if (process.pausedUntilUs === 0) return false;
   process.parked.push({ cause, task });
   return true;

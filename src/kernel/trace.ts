@@ -3,7 +3,9 @@
  * dropped, because the end of a run matters most. `report/runs/timeline.ts` describes the events in words.
  */
 import type { Answer, Effect, Micros, NodeEvent, NodeId, RequestId } from '../protocol.ts';
-import type { CrashDamage, DiskFailure, LossReason, Moment, Observer } from './observer.ts';
+import type { CrashDamage } from './disk.ts';
+import type { LossReason } from './network.ts';
+import type { DiskFailure, Moment, Observer } from './observer.ts';
 import type { FaultAction, PhaseName } from './plan.ts';
 
 /**

@@ -7,19 +7,19 @@ import { Digest, digestJson, hashText } from '../base/digest.ts';
 import { EventQueue } from '../base/event-queue.ts';
 import type { Micros, NodeId, Protocol, RequestId } from '../protocol.ts';
 import { Alarm } from './alarm.ts';
-import type { Chooser, Choices } from './choices.ts';
+import type { Choices } from './choices.ts';
 import { type ClientHost, Clients } from './clients.ts';
-import { NodeClock } from './clock.ts';
 import { nodeSeed } from './decisions/node-seed.ts';
 import { timeout } from './decisions/timeout.ts';
-import { Disk } from './disk.ts';
+import type { FaultHost } from './faults/fault-host.ts';
 import { type FaultTypes, faultTypes, typeOf } from './faults/fault-types.ts';
 import { type Hooks, hooksOf } from './hooks.ts';
 import { type Envelope, Network, type NetworkHost } from './network.ts';
+import { NodeProcess, type NodeTimer } from './node-process.ts';
 import type { DiskFailure, Moment, Observer } from './observer.ts';
 import { type KindNumber, OCCURRENCES } from './occurrence.ts';
 import type { FaultAction, Json, Plan, Reseed } from './plan.ts';
-import type { NodeTimer, Task } from './tasks.ts';
+import type { Task } from './tasks.ts';
 import { type Point, Triggers } from './triggers.ts';
 import type { Workload } from './workload.ts';
 
@@ -43,42 +43,7 @@ export interface SimulatedSystem {
 /** Creates the observers of a run. They may keep the `Moment`. */
 export type Watchers = (moment: Moment) => readonly Observer[];
 
-/** The state of one node outside of its protocol. */
-export class NodeProcess {
-  readonly id: NodeId;
-  readonly disk: Disk;
-  readonly clock: NodeClock;
-  readonly timers: NodeTimer[] = [];
-  readonly timerChoices: Chooser;
-  /** Null until the protocol asks for a seed. */
-  seedChoices: Chooser | null = null;
-  /** Counts the boots. */
-  life = 0;
-  /** Like `life` while the node is up, and 0 while it is down. */
-  runningLife = 0;
-  /** The node refused to start from the records on its disk. */
-  refused = false;
-  /** The node was switched off for good. */
-  retired = false;
-  /** 0 if the node is not paused. */
-  pausedUntilUs: Micros = 0;
-  /** The queue entries that have come up during the pause. */
-  parked: { readonly cause: number; readonly task: Task }[] = [];
-  state: unknown = undefined;
-
-  constructor(id: NodeId, { disk, clocks }: Plan, { journals, protocol }: SimulatedSystem, choices: Choices) {
-    this.id = id;
-    this.disk = new Disk(id, journals.get(id) ?? [], disk, choices.of(`disk/${id}`), protocol);
-    this.clock = new NodeClock(clocks.driftPpm[id] ?? 0);
-    this.timerChoices = choices.of(`timer/${id}`);
-  }
-
-  get up(): boolean {
-    return this.runningLife > 0;
-  }
-}
-
-export class World implements Moment, NetworkHost, ClientHost {
+export class World implements Moment, NetworkHost, ClientHost, FaultHost {
   readonly plan: Plan;
   readonly subject: SimulatedSystem;
   readonly choices: Choices;
@@ -121,7 +86,9 @@ export class World implements Moment, NetworkHost, ClientHost {
     this.hooks = hooksOf(observers(this));
     const named = choices.named || plan.network.held || plan.faults.some((fault) => 'message' in fault);
     this.network = new Network(plan.nodes, plan.network, subject.protocol, choices, named, this);
-    this.processes = plan.nodes.map((id) => new NodeProcess(id, plan, subject, choices));
+    this.processes = plan.nodes.map(
+      (id) => new NodeProcess(id, plan, subject.journals.get(id) ?? [], subject.protocol, choices),
+    );
     for (const process of this.processes) this.byId[process.id] = process;
     const { workload } = plan;
     this.clients = new Clients(

@@ -1,7 +1,8 @@
 // What observers are told of events as they begin, and of messages that do not arrive.
 
 import { describe, expect, test } from 'vitest';
-import type { LossReason, Moment } from '../../src/kernel/observer.ts';
+import type { LossReason } from '../../src/kernel/network.ts';
+import type { Moment } from '../../src/kernel/observer.ts';
 import type { Occurrence } from '../../src/kernel/occurrence.ts';
 import { run } from '../../src/run/run.ts';
 import { registerSystem } from '../../src/systems/register/system.ts';

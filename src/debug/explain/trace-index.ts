@@ -3,7 +3,7 @@
  * which node, and which changes were in effect at a given moment.
  */
 import { addTo, getOrAdd } from '../../base/maps.ts';
-import type { LossReason } from '../../kernel/observer.ts';
+import type { LossReason } from '../../kernel/network.ts';
 import type { Change, Happening, TracedEvent } from '../../kernel/trace.ts';
 import type { NodeId } from '../../protocol.ts';
 

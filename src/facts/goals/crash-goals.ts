@@ -1,7 +1,7 @@
 /**
  * Goals of crashes: what nodes lose, what survives, and how they restart.
  */
-import type { CrashDamage } from '../../kernel/observer.ts';
+import type { CrashDamage } from '../../kernel/disk.ts';
 import type { GoalGroup } from '../goal-group.ts';
 import type { NodeView } from '../views.ts';
 

@@ -4,7 +4,7 @@
  */
 import { follows, mix32 } from '../../base/random.ts';
 import type { Micros } from '../../protocol.ts';
-import type { Latency, Ppm } from '../plan.ts';
+import type { Latency, Ppm } from '../plan-parts.ts';
 import { duration } from '../words.ts';
 import type { CombinedDecision, NamedValue, NameParts } from './decision.ts';
 import { delayFrom } from './latency.ts';

@@ -5,7 +5,7 @@
 import type { z } from 'zod';
 import type { Stream } from '../../base/random.ts';
 import type { NodeId } from '../../protocol.ts';
-import type { Json } from '../plan.ts';
+import type { Json } from '../plan-parts.ts';
 
 export interface Decision<Input, Value extends Json> extends Drawn<Input, Value>, NamedValue {}
 

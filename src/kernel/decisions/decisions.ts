@@ -1,7 +1,7 @@
 /**
  * All named values of random decisions. The order is that of the examples in error messages.
  */
-import type { Json } from '../plan.ts';
+import type { Json } from '../plan-parts.ts';
 import { nth } from '../words.ts';
 import { clientFateValues } from './client-fate.ts';
 import { damagedRecord } from './damaged-record.ts';

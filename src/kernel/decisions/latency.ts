@@ -3,7 +3,7 @@
  */
 import { mix32, scale, threshold } from '../../base/random.ts';
 import type { Micros } from '../../protocol.ts';
-import type { Latency } from '../plan.ts';
+import type { Latency } from '../plan-parts.ts';
 import type { Decision } from './decision.ts';
 
 export type LatencyDecision = Decision<Latency, Micros>;

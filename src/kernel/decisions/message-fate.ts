@@ -5,7 +5,7 @@
 import type { z } from 'zod';
 import { follows, mix32 } from '../../base/random.ts';
 import type { Micros } from '../../protocol.ts';
-import type { Json, NetworkSettings } from '../plan.ts';
+import type { Json, NetworkSettings } from '../plan-parts.ts';
 import { duration, messageName } from '../words.ts';
 import type { CombinedDecision, NamedValue } from './decision.ts';
 import { delayFrom } from './latency.ts';

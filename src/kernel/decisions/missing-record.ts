@@ -2,7 +2,7 @@
  * Which of the unsynced records that survive a crash is lost all the same, although later ones are not. 0: none.
  */
 import { nth } from '../words.ts';
-import type { Ppm } from '../plan.ts';
+import type { Ppm } from '../plan-parts.ts';
 import type { Decision } from './decision.ts';
 import { wholeNumber } from './ranges.ts';
 

@@ -3,7 +3,7 @@
  * so that a client requests the same operations in the same order however often it must retry.
  */
 import type { Draw } from '../choices.ts';
-import type { Json } from '../plan.ts';
+import type { Json } from '../plan-parts.ts';
 import type { Decision } from './decision.ts';
 
 export const nextOperation: Decision<(draw: Draw) => Json | null, Json> = {

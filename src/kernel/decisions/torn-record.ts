@@ -1,7 +1,7 @@
 /**
  * Whether the first record that a crash destroys remains on disk as a torn record.
  */
-import type { Ppm } from '../plan.ts';
+import type { Ppm } from '../plan-parts.ts';
 import type { Decision } from './decision.ts';
 import { flag } from './ranges.ts';
 

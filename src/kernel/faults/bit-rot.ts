@@ -7,7 +7,7 @@ import { target } from './fields.ts';
 
 const fields = { node: target };
 
-export const bitRot: FaultType<typeof fields, 'bit-rot'> = {
+export const bitRot: FaultType<typeof fields, 'bit-rot', 'bitRot'> = {
   fields,
   inject: (world, { node }, nodeOf) => {
     world.digest.word(world.process(nodeOf(node)).disk.rot());

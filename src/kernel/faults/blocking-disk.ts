@@ -8,7 +8,7 @@ import { micros, target } from './fields.ts';
 
 const fields = { node: target, blockUs: micros, forUs: micros };
 
-export const blockingDisk: FaultType<typeof fields, 'blocking-disk'> = {
+export const blockingDisk: FaultType<typeof fields, 'blocking-disk', 'blockingDisk'> = {
   fields,
   inject(world, { node, blockUs, forUs }, nodeOf) {
     const { disk } = world.process(nodeOf(node));

@@ -8,7 +8,7 @@ import { closeLinks } from './links.ts';
 
 const fields = { node: target, forUs: micros };
 
-export const clogNode: FaultType<typeof fields, 'swizzle-clog'> = {
+export const clogNode: FaultType<typeof fields, 'swizzle-clog', 'clogNode'> = {
   fields,
   inject(world, { node, forUs }, nodeOf) {
     const { network, plan } = world;

@@ -8,7 +8,7 @@ import { closeLinks, linkBetween, separated } from './links.ts';
 
 const fields = { from: target, to: target, forUs: micros };
 
-export const clog: FaultType<typeof fields, 'clog' | 'stalling-links'> = {
+export const clog: FaultType<typeof fields, 'clog' | 'stalling-links', 'clog'> = {
   fields,
   inject(world, { from, to, forUs }, nodeOf) {
     closeLinks(world, 'clogs', linkBetween(world, nodeOf(from), nodeOf(to)), forUs);

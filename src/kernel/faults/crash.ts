@@ -3,12 +3,12 @@
  * `downUs`; without that, only another fault or the end of the chaos restarts it.
  */
 import { duration, inMs, restarting } from '../words.ts';
-import type { FaultType, TimedFault } from './fault-type.ts';
+import type { FaultType } from './fault-type.ts';
 import { micros, target } from './fields.ts';
 
 const fields = { node: target, downUs: micros.exactOptional() };
 
-export const crash: FaultType<typeof fields, 'crash' | 'rolling-restart'> = {
+export const crash: FaultType<typeof fields, 'crash' | 'rolling-restart', 'crash'> = {
   fields,
   inject(world, { node, downUs }, nodeOf) {
     const process = world.process(nodeOf(node));
@@ -28,7 +28,7 @@ export const crash: FaultType<typeof fields, 'crash' | 'rolling-restart'> = {
     (random, atUs) => {
       const restUs = random.stream.pick([0, 0, random.shortSpan(), random.span()]);
       let nextUs = atUs;
-      return random.shuffled().map((node): TimedFault => {
+      return random.shuffled().map((node) => {
         const downUs = random.shortSpan();
         const fault = { at: nextUs, type: 'crash', node, downUs } as const;
         nextUs += downUs + restUs;

@@ -8,7 +8,7 @@ import { closeLinks, linkBetween, separated } from './links.ts';
 
 const fields = { from: target, to: target, forUs: micros.exactOptional() };
 
-export const cut: FaultType<typeof fields, 'one-way-cut'> = {
+export const cut: FaultType<typeof fields, 'one-way-cut', 'cut'> = {
   fields,
   inject(world, { from, to, forUs }, nodeOf) {
     closeLinks(world, 'blocks', linkBetween(world, nodeOf(from), nodeOf(to)), forUs);

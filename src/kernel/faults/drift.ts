@@ -7,7 +7,7 @@ import { driftPpm, target } from './fields.ts';
 
 const fields = { node: target, ppm: driftPpm };
 
-export const drift: FaultType<typeof fields, 'drift'> = {
+export const drift: FaultType<typeof fields, 'drift', 'drift'> = {
   fields,
   inject: (world, { node, ppm }, nodeOf) => {
     world.process(nodeOf(node)).clock.setDrift(ppm, world.nowUs);

@@ -3,14 +3,20 @@
  * random plans use it. Each type has a file in this folder and a line in `fault-types.ts`.
  */
 import type { Micros, NodeId } from '../../protocol.ts';
-import type { Fault, FaultAction, Json, Target } from '../plan.ts';
-import type { Happening } from '../trace.ts';
-import type { World } from '../world.ts';
+import type { Json, Target } from '../plan-parts.ts';
+import type { FaultHost } from './fault-host.ts';
 import type { ValuesOf } from './fields.ts';
-import type { RandomParts } from './random-parts.ts';
+import type { RandomParts, TimedCrash } from './random-parts.ts';
 
-/** `Kinds` are the names under which profiles turn on what `draw` and `drawSeries` draw. */
-export interface FaultType<Schemas = object, Kinds extends string = never> {
+/**
+ * A type that random plans use also gives `Kinds`, the names under which profiles turn it on, and `Name`, its key in
+ * `fault-types.ts`.
+ */
+export interface FaultType<
+  Schemas = object,
+  Kinds extends string = never,
+  Name extends string = never,
+> extends FaultDraws<Kinds, { readonly type: Name } & ValuesOf<Schemas>> {
   /**
    * The fields beside `type` and the time, in the order in which errors and scripts list them. Some names
    * have a meaning everywhere: `node`, `from`, `to` and `groups` name nodes, `message` a message and `timer`
@@ -21,11 +27,11 @@ export interface FaultType<Schemas = object, Kinds extends string = never> {
    * Changes the world now. If the fault lasts, `world.endLater` schedules its end. A fault that has become
    * meaningless, such as the crash of a node that is down, does nothing.
    */
-  inject(world: World, fault: ValuesOf<Schemas>, nodeOf: NodeOf): void;
+  inject(world: FaultHost, fault: ValuesOf<Schemas>, nodeOf: NodeOf): void;
   /**
    * Ends all faults of this type at once. Not needed for faults of links, which open when the network heals.
    */
-  heal?(world: World): void;
+  heal?(world: FaultHost): void;
 
   /** An entry of a list: `crash node 2 (restart after 20 ms)`. */
   describe(fault: ValuesOf<Schemas>, words: FaultWords): string;
@@ -34,8 +40,11 @@ export interface FaultType<Schemas = object, Kinds extends string = never> {
    * `describe`.
    */
   sentence?(fault: ValuesOf<Schemas>, words: FaultWords): string | null;
-  /** What shows the fault in a timeline, so that it needs no line of its own. Absent: nothing does. */
-  readonly shownBy?: Happening['type'] | 'consequences' | 'always';
+  /**
+   * What shows the fault in a timeline, so that it needs no line of its own: a type of `Happening`, or any of its
+   * consequences. Absent: nothing does.
+   */
+  readonly shownBy?: 'crashed' | 'paused' | 'retired' | 'undelivered' | 'consequences' | 'always';
   /** The nodes that it separates from the others, for the page of a run. Absent: none. */
   separates?(fault: ValuesOf<Schemas>, nodeOf: NodeOf, nodes: readonly NodeId[]): readonly NodeId[];
   /**
@@ -43,16 +52,6 @@ export interface FaultType<Schemas = object, Kinds extends string = never> {
    */
   script?(fault: ValuesOf<Schemas>, kept: Kept): readonly [method: string, ...values: unknown[]] | null;
 
-  /** Draws one fault for a random plan. */
-  readonly draw?: readonly [kind: Kinds, fault: (random: RandomParts) => FaultAction];
-  /**
-   * Draws several faults that belong together, the first of them at `atUs`; at most `most` times for a plan.
-   */
-  readonly drawSeries?: readonly [
-    kind: Kinds,
-    faults: (random: RandomParts, atUs: Micros) => readonly TimedFault[],
-    most?: (nodes: readonly NodeId[]) => number,
-  ];
   /**
    * Guided campaigns keep the fault as it was drawn. Absent: they move, repeat and omit it, so a correct
    * system must survive it at any time, on any node, and any number of times.
@@ -60,10 +59,22 @@ export interface FaultType<Schemas = object, Kinds extends string = never> {
   readonly fixed?: true;
 }
 
+/** How random plans draw the faults of one type. */
+export interface FaultDraws<Kinds extends string = never, Drawn = never> {
+  /** Draws one fault for a random plan. */
+  readonly draw?: readonly [kind: Kinds, fault: (random: RandomParts) => Drawn];
+  /**
+   * Draws several faults that belong together, the first of them at `atUs`; at most `most` times for a plan.
+   */
+  readonly drawSeries?: readonly [
+    kind: Kinds,
+    faults: (random: RandomParts, atUs: Micros) => readonly ((Drawn & { readonly at: Micros }) | TimedCrash)[],
+    most?: (nodes: readonly NodeId[]) => number,
+  ];
+}
+
 /** The number of a node; for `subject`, of the node at which the trigger fired. */
 export type NodeOf = (target: Target) => NodeId;
-
-export type TimedFault = Fault & { readonly at: Micros };
 
 /** What descriptions depend on, beside the fault. */
 export interface FaultWords {

@@ -12,7 +12,7 @@ import { cut } from './cut.ts';
 import { deliver } from './deliver.ts';
 import { drift } from './drift.ts';
 import { drop } from './drop.ts';
-import type { FaultType } from './fault-type.ts';
+import type { FaultDraws, FaultType } from './fault-type.ts';
 import { fireTimer } from './fire-timer.ts';
 import { fullDisk } from './full-disk.ts';
 import { heal } from './heal.ts';
@@ -60,9 +60,16 @@ export const faultTypes = {
   drop,
 };
 
+/** One of these types of faults, without its time. The file of each type says what it does. */
+export type FaultAction = {
+  [Type in keyof typeof faultTypes]: Readonly<{ type: Type } & FieldsOf<(typeof faultTypes)[Type]>>;
+}[keyof typeof faultTypes];
+
+type FieldsOf<Type extends { describe(fault: never, words: never): string }> = Parameters<Type['describe']>[0];
+
 /** A list of types, with the fields of each left open. */
 export interface FaultTypes {
-  readonly [type: string]: FaultType<object, string>;
+  readonly [type: string]: Omit<FaultType, keyof FaultDraws> & FaultDraws<string, FaultAction>;
 }
 
 export function typeOf(fault: { readonly type: string }, types: FaultTypes = faultTypes): FaultTypes[string] {

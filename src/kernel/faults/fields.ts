@@ -2,7 +2,7 @@
  * Schemas of the values that faults and other parts of a case consist of.
  */
 import { z } from 'zod';
-import type { Json, Target } from '../plan.ts';
+import type { Json, Target } from '../plan-parts.ts';
 
 /** A thousand virtual hours. */
 export const MAX_US = 3_600_000_000_000;

@@ -6,7 +6,7 @@ import { name, target } from './fields.ts';
 
 const fields = { node: target, timer: name };
 
-export const fireTimer: FaultType<typeof fields, 'fire-timer'> = {
+export const fireTimer: FaultType<typeof fields, 'fire-timer', 'fireTimer'> = {
   fields,
   inject(world, { node, timer }, nodeOf) {
     const { id, life, up } = world.process(nodeOf(node));

@@ -9,7 +9,7 @@ import { count, MAX_US, micros, target } from './fields.ts';
 
 const fields = { node: target, forUs: micros, downUs: count(1, MAX_US).exactOptional() };
 
-export const fullDisk: FaultType<typeof fields, 'full-disk'> = {
+export const fullDisk: FaultType<typeof fields, 'full-disk', 'fullDisk'> = {
   fields,
   inject(world, { node, forUs, downUs }, nodeOf) {
     const { disk } = world.process(nodeOf(node));

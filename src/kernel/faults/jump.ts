@@ -7,7 +7,7 @@ import { count, MAX_US, target } from './fields.ts';
 
 const fields = { node: target, byUs: count(-MAX_US, MAX_US) };
 
-export const jump: FaultType<typeof fields, 'jump'> = {
+export const jump: FaultType<typeof fields, 'jump', 'jump'> = {
   fields,
   inject: (world, { node, byUs }, nodeOf) => {
     world.process(nodeOf(node)).clock.jump(byUs);

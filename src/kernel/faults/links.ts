@@ -3,13 +3,13 @@
  */
 import type { Micros, NodeId } from '../../protocol.ts';
 import type { Link } from '../network.ts';
-import type { Target } from '../plan.ts';
-import type { World } from '../world.ts';
+import type { Target } from '../plan-parts.ts';
+import type { FaultHost } from './fault-host.ts';
 import type { NodeOf } from './fault-type.ts';
 
 /** Closes links for a while. Without `forUs`, they stay closed until the next heal. Links to services stay open. */
 export function closeLinks(
-  world: World,
+  world: FaultHost,
   by: 'blocks' | 'clogs',
   chosen: readonly Link[],
   forUs: Micros | undefined,
@@ -23,7 +23,7 @@ export function closeLinks(
 }
 
 /** Every link between two groups, and every link from or to a node in no group. */
-export function linksBetween(world: World, groups: readonly (readonly NodeId[])[]): readonly Link[] {
+export function linksBetween(world: FaultHost, groups: readonly (readonly NodeId[])[]): readonly Link[] {
   const { nodes } = world.plan;
   const groupOf: number[] = [];
   for (const node of nodes) groupOf[node] = groups.findIndex((group) => group.includes(node));
@@ -31,7 +31,7 @@ export function linksBetween(world: World, groups: readonly (readonly NodeId[])[
 }
 
 /** Empty if both are the same node, because nodes have no link to themselves. */
-export function linkBetween(world: World, from: NodeId, to: NodeId): readonly Link[] {
+export function linkBetween(world: FaultHost, from: NodeId, to: NodeId): readonly Link[] {
   return from === to ? [] : [world.network.link(from, to)];
 }
 

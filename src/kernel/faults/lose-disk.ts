@@ -8,7 +8,7 @@ import { micros, target } from './fields.ts';
 
 const fields = { node: target, downUs: micros };
 
-export const loseDisk: FaultType<typeof fields, 'lost-disk'> = {
+export const loseDisk: FaultType<typeof fields, 'lost-disk', 'loseDisk'> = {
   fields,
   inject(world, { node, downUs }, nodeOf) {
     const process = world.process(nodeOf(node));

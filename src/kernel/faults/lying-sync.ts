@@ -9,7 +9,7 @@ import { micros, target } from './fields.ts';
 
 const fields = { node: target, forUs: micros };
 
-export const lyingSync: FaultType<typeof fields, 'lying-sync'> = {
+export const lyingSync: FaultType<typeof fields, 'lying-sync', 'lyingSync'> = {
   fields,
   inject(world, { node, forUs }, nodeOf) {
     const { disk } = world.process(nodeOf(node));

@@ -3,7 +3,7 @@
  * several groups belongs to the first.
  */
 import type { NodeId } from '../../protocol.ts';
-import type { Target } from '../plan.ts';
+import type { Target } from '../plan-parts.ts';
 import { lasting } from '../words.ts';
 import type { FaultType, FaultWords } from './fault-type.ts';
 import { list, MAX_NODES, micros, target, type ValuesOf } from './fields.ts';
@@ -12,7 +12,7 @@ import type { RandomParts } from './random-parts.ts';
 
 const fields = { groups: list(MAX_NODES, list(MAX_NODES, target)), forUs: micros.exactOptional() };
 
-export const partition: FaultType<typeof fields, 'partition'> = {
+export const partition: FaultType<typeof fields, 'partition', 'partition'> = {
   fields,
   inject(world, { groups, forUs }, nodeOf) {
     closeLinks(

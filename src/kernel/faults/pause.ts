@@ -8,7 +8,7 @@ import { micros, target } from './fields.ts';
 
 const fields = { node: target, forUs: micros };
 
-export const pause: FaultType<typeof fields, 'pause'> = {
+export const pause: FaultType<typeof fields, 'pause', 'pause'> = {
   fields,
   inject(world, { node, forUs }, nodeOf) {
     world.pause(world.process(nodeOf(node)), forUs);

@@ -4,7 +4,6 @@
 import { at } from '../../base/assert.ts';
 import type { Stream } from '../../base/random.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
-import type { TimedFault } from './fault-type.ts';
 
 /** The run that faults are drawn for. */
 export interface FaultDrawSettings {
@@ -15,6 +14,14 @@ export interface FaultDrawSettings {
   readonly chaosUs: Micros;
   /** The kinds of faults that are on. */
   readonly kinds: ReadonlySet<string>;
+}
+
+/** A crash that belongs to a series of other faults. */
+export interface TimedCrash {
+  readonly at: Micros;
+  readonly type: 'crash';
+  readonly node: NodeId;
+  readonly downUs: Micros;
 }
 
 export type RandomParts = ReturnType<typeof randomParts>;
@@ -33,7 +40,9 @@ export function randomParts(stream: Stream, { nodes, timers, reactionUs }: Fault
     return some.map(() => at(rest.splice(stream.below(rest.length), 1), 0));
   };
   /** Damage to a disk shows only when its node restarts, so the node crashes a little later. */
-  const crashAfter = (damage: TimedFault & { readonly node: NodeId }): readonly TimedFault[] => [
+  const crashAfter = <const Damage extends { readonly at: Micros; readonly node: NodeId }>(
+    damage: Damage,
+  ): readonly [Damage, TimedCrash] => [
     damage,
     { at: damage.at + span(), type: 'crash', node: damage.node, downUs: shortSpan() },
   ];

@@ -6,7 +6,7 @@ import { target } from './fields.ts';
 
 const fields = { node: target };
 
-export const retire: FaultType<typeof fields, 'permanent-failure'> = {
+export const retire: FaultType<typeof fields, 'permanent-failure', 'retire'> = {
   fields,
   inject(world, { node }, nodeOf) {
     const process = world.process(nodeOf(node));

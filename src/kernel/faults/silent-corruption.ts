@@ -8,7 +8,7 @@ import { target } from './fields.ts';
 
 const fields = { node: target };
 
-export const silentCorruption: FaultType<typeof fields, 'silent-corruption'> = {
+export const silentCorruption: FaultType<typeof fields, 'silent-corruption', 'silentCorruption'> = {
   fields,
   inject(world, { node }, nodeOf) {
     const { corrupt } = world.subject;

@@ -1,14 +1,14 @@
 /**
  * Each sync that begins during the fault takes `extraUs` longer.
  */
-import { NEVER_US } from '../plan.ts';
+import { NEVER_US } from '../plan-parts.ts';
 import { duration, inMs, lasting } from '../words.ts';
 import type { FaultType } from './fault-type.ts';
 import { micros, target } from './fields.ts';
 
 const fields = { node: target, extraUs: micros, forUs: micros };
 
-export const slowDisk: FaultType<typeof fields, 'slow-disk'> = {
+export const slowDisk: FaultType<typeof fields, 'slow-disk', 'slowDisk'> = {
   fields,
   inject(world, { node, extraUs, forUs }, nodeOf) {
     const { disk } = world.process(nodeOf(node));

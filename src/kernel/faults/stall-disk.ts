@@ -4,13 +4,13 @@
  */
 import type { Disk } from '../disk.ts';
 import { lasting } from '../words.ts';
-import type { World } from '../world.ts';
+import type { FaultHost } from './fault-host.ts';
 import type { FaultType } from './fault-type.ts';
 import { micros, target } from './fields.ts';
 
 const fields = { node: target, forUs: micros };
 
-export const stallDisk: FaultType<typeof fields, 'stalled-disk'> = {
+export const stallDisk: FaultType<typeof fields, 'stalled-disk', 'stallDisk'> = {
   fields,
   inject(world, { node, forUs }, nodeOf) {
     const { disk } = world.process(nodeOf(node));
@@ -27,7 +27,7 @@ export const stallDisk: FaultType<typeof fields, 'stalled-disk'> = {
 };
 
 /** When the last stall ends, so does the sync that it has held. */
-function setStalls(world: World, disk: Disk, stalls: number): void {
+function setStalls(world: FaultHost, disk: Disk, stalls: number): void {
   disk.stalls = stalls;
   if (stalls > 0) return;
   const cause = disk.letGo(world.nowUs);

@@ -9,7 +9,7 @@ import { micros, target } from './fields.ts';
 
 const fields = { node: target, downUs: micros.exactOptional() };
 
-export const syncError: FaultType<typeof fields, 'sync-error'> = {
+export const syncError: FaultType<typeof fields, 'sync-error', 'syncError'> = {
   fields,
   inject: (world, { node, downUs }, nodeOf) => {
     world.process(nodeOf(node)).disk.error = { downUs };

@@ -2,7 +2,8 @@
  * Records the messages of a run from their sending to their delivery or loss. A delivery refers to the event
  * that sent the message, because the same message object can be in flight several times.
  */
-import type { LossReason, Moment, Observer } from '../../kernel/observer.ts';
+import type { LossReason } from '../../kernel/network.ts';
+import type { Moment, Observer } from '../../kernel/observer.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import { describeLoss } from '../runs/fault-words.ts';
 import type { Travel } from './run-view.ts';

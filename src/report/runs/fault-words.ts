@@ -4,7 +4,9 @@
 import { unreachable } from '../../base/assert.ts';
 import type { FaultWords } from '../../kernel/faults/fault-type.ts';
 import { type FaultTypes, typeOf } from '../../kernel/faults/fault-types.ts';
-import type { CrashDamage, DiskFailure, LossReason } from '../../kernel/observer.ts';
+import type { CrashDamage } from '../../kernel/disk.ts';
+import type { LossReason } from '../../kernel/network.ts';
+import type { DiskFailure } from '../../kernel/observer.ts';
 import type { FaultAction, Target } from '../../kernel/plan.ts';
 
 /** What the description of a fault depends on, in addition to the fault itself. */

@@ -10,8 +10,8 @@ import {
 } from '../../debug/scenario/cluster-plan.ts';
 import type { Violation } from '../../facts/checker.ts';
 import { describeDecision } from '../../kernel/decisions/decisions.ts';
-import type { Kept, TimedFault } from '../../kernel/faults/fault-type.ts';
-import type { Plan } from '../../kernel/plan.ts';
+import type { Kept } from '../../kernel/faults/fault-type.ts';
+import type { Plan, TimedFault } from '../../kernel/plan.ts';
 import { duration, nth } from '../../kernel/words.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { System } from '../../system-interface/system.ts';

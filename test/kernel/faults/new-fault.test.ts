@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import { Stream } from '../../../src/base/random.ts';
 import type { FaultType } from '../../../src/kernel/faults/fault-type.ts';
-import { faultTypes } from '../../../src/kernel/faults/fault-types.ts';
+import { type FaultTypes, faultTypes } from '../../../src/kernel/faults/fault-types.ts';
 import { micros, target } from '../../../src/kernel/faults/fields.ts';
 import type { FaultAction } from '../../../src/kernel/plan.ts';
 import { duration, inMs, lasting } from '../../../src/kernel/words.ts';
@@ -21,7 +21,7 @@ import { registerCase } from '../../support/register.ts';
 const fields = { node: target, forUs: micros };
 
 /** The clocks of the node run half as fast again for a while. */
-const hurry: FaultType<typeof fields, 'hurry'> = {
+const hurry: FaultType<typeof fields, 'hurry', 'hurry'> = {
   fields,
   inject(world, { node, forUs }, nodeOf) {
     const { clock } = world.process(nodeOf(node));
@@ -36,10 +36,11 @@ const hurry: FaultType<typeof fields, 'hurry'> = {
   describe: ({ node, forUs }, words) => `hurry the clock of ${words.node(node)}${lasting(forUs)}`,
   sentence: ({ node, forUs }, words) => `the clock of ${words.node(node)} hurries for ${duration(forUs)}`,
   script: ({ node, forUs }) => ['hurry', node, inMs(forUs)],
-  draw: ['hurry', (random) => ({ type: 'hurry', node: random.node(), forUs: random.span() }) as unknown as FaultAction],
+  draw: ['hurry', (random) => ({ type: 'hurry', node: random.node(), forUs: random.span() })],
 };
 
-const types = { ...faultTypes, hurry };
+// `FaultAction` is derived from the real list, so it lacks this type.
+const types = { ...faultTypes, hurry } as unknown as FaultTypes;
 const action = { type: 'hurry', node: 1, forUs: 20_000 } as unknown as FaultAction;
 const fault = { ...action, at: 10_000 };
 
