@@ -1,34 +1,65 @@
-// The layer table of the design: a layer imports only from those above it. `npm run layers` enforces it.
+// The layer table of ARCHITECTURE.md: a layer imports only from those above it. `npm run layers` enforces it.
+// Imports of types count like all others.
 
-/** From top to bottom: each layer, and what it may import beside itself. */
-const layers = {
-  'base': [],
-  'protocol': ['base'],
-  'programs': ['base', 'protocol'],
-  'history': ['base'],
-  'kernel': ['base', 'protocol'],
-  'facts': ['base', 'protocol', 'history', 'kernel'],
-  'systems/raft/node': ['base', 'protocol'],
-  'systems/raft/mutants': ['base', 'protocol', 'systems/raft/node'],
-  'systems': ['base', 'protocol', 'programs', 'history', 'kernel', 'facts'],
-};
-layers.run = [...layers.systems, 'systems'];
-// It runs foreign systems, so it may touch the machine like cli.
-layers.foreign = layers.run;
-layers.debug = [...layers.run, 'run'];
-layers.campaign = [...layers.debug, 'debug'];
-layers.experiments = layers.campaign;
-layers.report = [...layers.campaign, 'campaign', 'experiments'];
-layers.page = [...layers.campaign, 'campaign', 'report'];
-layers.index = layers.page;
-layers.testing = [...layers.page, 'cli/whole-file'];
+const { impureFolders } = require('./config/impure-folders.cjs');
 
-/** Which of the packages a layer may use; cli may use all. */
+/**
+ * From top to bottom. A layer is a path in src/. It may import all layers above it, or `only` the listed ones, or all
+ * `except` the listed ones. The `parts` of a layer may import each other.
+ */
+const layers = [
+  { name: 'base' },
+  { name: 'protocol' },
+  { name: 'io' },
+  { name: 'history', only: ['base'] },
+  { name: 'kernel', only: ['base', 'protocol'] },
+  { name: 'facts' },
+  { name: 'system-interface' },
+  { name: 'consensus' },
+  { name: 'runtimes', only: ['base', 'protocol', 'io', 'consensus/log'] },
+  { name: 'systems' },
+  { name: 'run' },
+  { name: 'debug' },
+  { name: 'campaign-core', parts: ['campaign/results', 'campaign/guidance'] },
+  { name: 'experiments', except: ['campaign-core'] },
+  { name: 'report' },
+  { name: 'page', except: ['experiments'] },
+  // The page is bundled by itself. The program only reads the file that it became.
+  { name: 'index', except: ['experiments', 'page'] },
+  { name: 'testing', except: ['experiments', 'page', 'index'] },
+  { name: 'loading', except: ['page'] },
+  {
+    name: 'campaign-shell',
+    parts: ['campaign/workers', 'campaign/store', 'campaign/queue', 'campaign/engine'],
+    except: ['page'],
+  },
+  { name: 'cli', except: ['page'] },
+];
+
+/** Folders that may import less than the rest of their layer. */
+const subfolders = [
+  { name: 'consensus/log', only: ['base', 'protocol'] },
+  { name: 'systems/raft/node', only: ['base', 'protocol', 'consensus/log'] },
+  { name: 'systems/raft/mutants', only: ['base', 'protocol', 'consensus/log', 'systems/raft/node'] },
+];
+
+/** The layers that may use each package. The impure folders, except `testing`, may use all packages. */
 const packages = {
   'seedrandom': ['base'],
   'fast-check': ['testing'],
   'vitest': ['testing'],
-  'zod': ['history', 'kernel', 'systems', 'run', 'debug', 'campaign', 'report', 'page'],
+  'zod': [
+    'history',
+    'kernel',
+    'system-interface',
+    'consensus',
+    'systems',
+    'run',
+    'debug',
+    'campaign-core',
+    'report',
+    'page',
+  ],
   'cli-table3': ['report'],
   'junit-report-builder': ['report'],
   'preact': ['page'],
@@ -38,95 +69,83 @@ const packages = {
   'd3-zoom': ['page'],
 };
 
-const file = (layer) =>
-  ['protocol', 'index', 'cli/whole-file'].includes(layer) ? `^src/${layer}\\.ts$` : `^src/${layer}/`;
+/** The patterns for the files of these layers or folders. */
+const filesOf = (names) =>
+  names
+    .flatMap((name) => layers.find((layer) => layer.name === name)?.parts ?? name)
+    .map((path) => `^src/${path}(/|\\.ts$)`);
+const packageFiles = (name) => `(^|/)node_modules/(@types/)?${name}/`;
 
-const layerRules = Object.entries(layers).map(([layer, mayImport]) => ({
-  name: `layer-${layer}`,
-  comment: `src/${layer} may import ${mayImport.join(', ') || 'no other layer'}.`,
-  severity: 'error',
-  from: { path: file(layer) },
-  to: { path: '^(src|test|bench|scenarios|examples|scripts)/', pathNot: [layer, ...mayImport].map(file) },
-}));
+const names = layers.map(({ name }) => name);
+const impure = impureFolders.map((folder) => `^${folder}(/|$)`);
+const withAllPackages = impure.filter((pattern) => !pattern.startsWith('^src/testing'));
+
+const layerRules = [...layers, ...subfolders].map(({ name, only, except = [] }, place) => {
+  const mayImport = only ?? names.slice(0, place).filter((above) => !except.includes(above));
+  return {
+    name: `layer-${name}`,
+    comment: `${name} may import ${mayImport.join(', ') || 'no other layer'}.`,
+    from: { path: filesOf([name]) },
+    to: { path: '^(src|test|bench|scenarios|examples|scripts)/', pathNot: filesOf([name, ...mayImport]) },
+  };
+});
 
 const packageRules = Object.entries(packages).map(([name, users]) => ({
   name: `package-${name}`,
-  comment: `${name} is for ${users.join(', ')} and cli.`,
-  severity: 'error',
-  from: { path: '^src/', pathNot: [...users, 'cli', 'foreign'].map(file) },
-  to: { path: `(^|/)node_modules/(@types/)?${name}/` },
+  comment: `${name} is for ${users.join(', ')} and the impure folders.`,
+  from: { path: '^src/', pathNot: [...filesOf(users), ...withAllPackages] },
+  to: { path: packageFiles(name) },
 }));
 
+const otherRules = [
+  {
+    name: 'every-file-in-a-layer',
+    comment: 'A file in src belongs to a layer of the table.',
+    from: {},
+    to: { path: '^src/', pathNot: filesOf(names) },
+  },
+  {
+    name: 'every-importer-in-a-layer',
+    comment: 'A file in src belongs to a layer of the table.',
+    from: { path: '^src/', pathNot: filesOf(names) },
+    to: {},
+  },
+  {
+    name: 'no-system-imports-another',
+    comment: 'A change to one system must not change the runs of another. Only registry.ts names several of them.',
+    from: { path: '^src/systems/([^/]+)', pathNot: '^src/systems/registry\\.ts$' },
+    to: { path: '^src/systems/', pathNot: '^src/systems/$1/' },
+  },
+  {
+    name: 'pure-imports-no-impure',
+    comment: 'Only the folders in config/tsconfig.impure.json may import one of these folders.',
+    from: { path: '^src/', pathNot: impure },
+    to: { path: impure },
+  },
+  {
+    name: 'pure-imports-no-node',
+    comment: 'Only the folders in config/tsconfig.impure.json may use the modules of Node.js.',
+    from: { path: '^src/', pathNot: impure },
+    to: { dependencyTypes: ['core'] },
+  },
+  {
+    name: 'unlisted-packages',
+    comment: 'A package that the table does not list is for the impure folders.',
+    from: { path: '^src/', pathNot: withAllPackages },
+    to: { path: '(^|/)node_modules/', pathNot: Object.keys(packages).map(packageFiles) },
+  },
+  {
+    name: 'scenarios-use-the-public-api',
+    comment: 'A scenario and an example import `whitewater`, as a user does, and each other.',
+    from: { path: '^(scenarios|examples)/' },
+    to: { path: '^(src|test|bench)/', pathNot: '^src/(index|testing/(fast-check|vitest))\\.ts$' },
+  },
+  { name: 'no-cycles', from: {}, to: { circular: true } },
+  { name: 'resolvable', from: {}, to: { couldNotResolve: true } },
+];
+
 module.exports = {
-  forbidden: [
-    ...layerRules,
-    ...packageRules,
-    {
-      name: 'every-file-in-a-layer',
-      comment: 'A file in src belongs to a layer of the table.',
-      severity: 'error',
-      from: {},
-      to: { path: '^src/', pathNot: [...Object.keys(layers), 'cli'].map(file) },
-    },
-    {
-      name: 'every-importer-in-a-layer',
-      comment: 'A file in src belongs to a layer of the table.',
-      severity: 'error',
-      from: { path: '^src/', pathNot: [...Object.keys(layers), 'cli'].map(file) },
-      to: {},
-    },
-    {
-      name: 'impure-packages-in-cli',
-      comment: 'What touches the machine, and what nobody named in `packages`, is for cli and foreign.',
-      severity: 'error',
-      from: { path: '^src/', pathNot: '^src/(cli|foreign)/' },
-      to: {
-        path: '(^|/)node_modules/',
-        pathNot: Object.keys(packages).map((name) => `(^|/)node_modules/(@types/)?${name}/`),
-      },
-    },
-    {
-      name: 'node-modules-in-cli',
-      comment: 'Only cli and foreign touch the machine.',
-      severity: 'error',
-      from: { path: '^src/', pathNot: '^src/(cli|foreign)/' },
-      to: { dependencyTypes: ['core'] },
-    },
-    {
-      name: 'scenarios-use-the-public-api',
-      comment: 'A scenario and an example import `whitewater`, as a user does, and each other.',
-      severity: 'error',
-      from: { path: '^(scenarios|examples)/' },
-      to: { path: '^(src|test|bench)/', pathNot: '^src/(index|testing/(fast-check|vitest))\\.ts$' },
-    },
-    {
-      name: 'no-cycles',
-      severity: 'error',
-      from: {},
-      to: { circular: true, viaOnly: { pathNot: '^src/kernel/faults/' } },
-    },
-    {
-      name: 'no-cycles-at-run-time',
-      comment: 'A fault acts on the world, whose plan contains faults: only their types may refer to each other.',
-      severity: 'error',
-      from: {},
-      to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
-    },
-    { name: 'resolvable', severity: 'error', from: {}, to: { couldNotResolve: true } },
-    {
-      name: 'page-is-for-the-browser',
-      comment: 'The page is bundled by itself: the program only reads the file that it became.',
-      severity: 'error',
-      from: { path: '^src/', pathNot: '^src/page/' },
-      to: { path: '^src/page/' },
-    },
-    {
-      name: 'cli-imports-no-tests',
-      severity: 'error',
-      from: { path: '^src/cli/' },
-      to: { path: '^(test|bench|scenarios|examples)/' },
-    },
-  ],
+  forbidden: [...layerRules, ...packageRules, ...otherRules].map((rule) => ({ ...rule, severity: 'error' })),
   options: {
     doNotFollow: { path: 'node_modules' },
     // Each library has packages of its own, which are not installed here.

@@ -12,62 +12,86 @@ import { z } from 'zod';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const tree = mkdtempSync(join(tmpdir(), 'layers-'));
 
-/** From top to bottom, with the file that stands for the layer. */
+/** From top to bottom, with the file that stands for the layer or for a folder with rules of its own. */
 const files: Readonly<Record<string, string>> = {
   base: 'src/base/base.ts',
   protocol: 'src/protocol.ts',
+  io: 'src/io/io.ts',
   history: 'src/history/history.ts',
   kernel: 'src/kernel/kernel.ts',
   facts: 'src/facts/facts.ts',
+  interface: 'src/system-interface/system.ts',
+  log: 'src/consensus/log/log.ts',
+  consensus: 'src/consensus/consensus.ts',
+  runtimes: 'src/runtimes/go/go.ts',
+  process: 'src/runtimes/process/process.ts',
   node: 'src/systems/raft/node/node.ts',
   mutants: 'src/systems/raft/mutants/mutants.ts',
-  systems: 'src/systems/systems.ts',
+  raft: 'src/systems/raft/system.ts',
+  library: 'src/systems/library/system.ts',
+  registry: 'src/systems/registry.ts',
   run: 'src/run/run.ts',
   debug: 'src/debug/debug.ts',
-  campaign: 'src/campaign/campaign.ts',
+  results: 'src/campaign/results/results.ts',
+  experiments: 'src/experiments/experiments.ts',
   report: 'src/report/report.ts',
-  testing: 'src/testing/testing.ts',
   page: 'src/page/page.ts',
+  index: 'src/index.ts',
+  testing: 'src/testing/testing.ts',
+  loading: 'src/loading/loading.ts',
+  workers: 'src/campaign/workers/workers.ts',
+  engine: 'src/campaign/engine/engine.ts',
   cli: 'src/cli/cli.ts',
 };
 const names = Object.keys(files);
 
+const above = (name: string, ...except: readonly string[]): readonly string[] =>
+  names.slice(0, names.indexOf(name)).filter((other) => !except.includes(other));
+const pureAbove = (name: string, ...except: readonly string[]) => above(name, 'io', 'process', ...except);
+
 const mayImport: Readonly<Record<string, readonly string[]>> = {
   base: [],
   protocol: ['base'],
+  io: ['base', 'protocol'],
   history: ['base'],
   kernel: ['base', 'protocol'],
   facts: ['base', 'protocol', 'history', 'kernel'],
-  node: ['base', 'protocol'],
-  mutants: ['base', 'protocol', 'node'],
-  systems: names.slice(0, names.indexOf('systems')),
-  run: names.slice(0, names.indexOf('run')),
-  debug: names.slice(0, names.indexOf('debug')),
-  campaign: names.slice(0, names.indexOf('campaign')),
-  report: names.slice(0, names.indexOf('report')),
-  testing: names.slice(0, names.indexOf('testing')),
-  page: names.slice(0, names.indexOf('testing')),
-  cli: names.filter((name) => name !== 'page'),
+  interface: pureAbove('interface'),
+  log: ['base', 'protocol'],
+  consensus: pureAbove('consensus'),
+  runtimes: ['base', 'protocol', 'log'],
+  process: ['base', 'protocol', 'io', 'log', 'runtimes'],
+  node: ['base', 'protocol', 'log'],
+  mutants: ['base', 'protocol', 'log', 'node'],
+  raft: pureAbove('raft'),
+  library: pureAbove('node'),
+  registry: pureAbove('registry'),
+  run: pureAbove('run'),
+  debug: pureAbove('debug'),
+  results: pureAbove('results'),
+  experiments: pureAbove('results'),
+  report: pureAbove('report'),
+  page: pureAbove('page', 'experiments'),
+  index: pureAbove('page', 'experiments'),
+  testing: above('page', 'experiments'),
+  loading: above('loading', 'page'),
+  workers: above('cli', 'page'),
+  engine: above('cli', 'page'),
+  cli: above('cli', 'page'),
 };
 
 const packages = ['seedrandom', 'zod', 'fast-check', 'preact', 'yargs', 'node:fs'] as const;
-const mayUse: Readonly<Record<string, readonly string[]>> = {
-  base: ['seedrandom'],
-  history: ['zod'],
-  kernel: ['zod'],
-  node: ['zod'],
-  mutants: ['zod'],
-  systems: ['zod'],
-  run: ['zod'],
-  debug: ['zod'],
-  campaign: ['zod'],
-  report: ['zod'],
-  testing: ['fast-check'],
-  page: ['zod', 'preact'],
-  cli: packages,
-};
+const usersOf = (used: readonly string[], users: string) => users.split(' ').map((user) => [user, used] as const);
+const mayUse: Readonly<Record<string, readonly string[]>> = Object.fromEntries([
+  ...usersOf(['seedrandom'], 'base'),
+  ...usersOf(['zod'], 'history kernel interface log consensus node mutants raft library registry'),
+  ...usersOf(['zod'], 'run debug results report'),
+  ...usersOf(['zod', 'preact'], 'page'),
+  ...usersOf(['fast-check', 'node:fs'], 'testing'),
+  ...usersOf(packages, 'io process loading workers engine cli'),
+]);
 
-const Violation = z.object({ from: z.string(), to: z.string() });
+const Violation = z.object({ from: z.string(), to: z.string(), rule: z.object({ name: z.string() }) });
 const Report = z.object({ summary: z.object({ violations: z.array(Violation) }) });
 
 let refused: readonly z.infer<typeof Violation>[] = [];
@@ -80,6 +104,9 @@ beforeAll(() => {
   }
   plant('src/base/one.ts', "import './other.ts';\n");
   plant('src/base/other.ts', "import './one.ts';\n");
+  plant('src/kernel/faults/one.ts', "import type { Other } from './other.ts';\nexport type One = Other[];\n");
+  plant('src/kernel/faults/other.ts', "import type { One } from './one.ts';\nexport type Other = One[];\n");
+  plant('src/base/typed.ts', "import type { One } from '../kernel/faults/one.ts';\nexport type Two = One;\n");
   plant('src/nowhere/lost.ts', "import '../base/base.ts';\n");
   plant('scenarios/inside.ts', "import '../src/kernel/kernel.ts';\n");
   plant('tsconfig.json', '{ "compilerOptions": { "module": "NodeNext", "noEmit": true } }\n');
@@ -103,8 +130,16 @@ describe('the layer rule', () => {
     );
   });
 
-  test('refuses a cycle, a file outside the layers, and a scenario that reaches inside', () => {
-    expect(isRefused('src/base/one.ts', 'src/base/other.ts')).toBe(true);
+  test('refuses a cycle, also one of types', () => {
+    const inCycles = refused.filter(({ rule }) => rule.name === 'no-cycles').map(({ from }) => from);
+    expect(inCycles).toEqual(expect.arrayContaining(['src/base/one.ts', 'src/kernel/faults/one.ts']));
+  });
+
+  test('refuses the import of a type from a lower layer', () => {
+    expect(isRefused('src/base/typed.ts', 'src/kernel/faults/one.ts')).toBe(true);
+  });
+
+  test('refuses a file outside the layers, and a scenario that reaches inside', () => {
     expect(isRefused('src/nowhere/lost.ts', at('base'))).toBe(true);
     expect(isRefused('scenarios/inside.ts', at('kernel'))).toBe(true);
   });
@@ -119,9 +154,11 @@ function at(name: string): string {
   return files[name] ?? name;
 }
 
-/** The file that imports `to`: one for each pair, but `protocol` is a single file, so its imports stand together. */
+/** The file that imports `to`: one for each pair, but the imports of a single file stand together. */
 function importer(from: string, to: string): string {
-  return from === 'protocol' ? at('protocol') : `${dirname(at(from))}/to-${to.replaceAll(/[^\w]+/g, '-')}.ts`;
+  return ['protocol', 'registry', 'index'].includes(from)
+    ? at(from)
+    : `${dirname(at(from))}/to-${to.replaceAll(/[^\w]+/g, '-')}.ts`;
 }
 
 function pathBetween(from: string, to: string): string {
@@ -129,9 +166,9 @@ function pathBetween(from: string, to: string): string {
   return path.startsWith('.') ? path : `./${path}`;
 }
 
-/** `to` is a file, or the name of a package. */
+/** `to` is a file, or the name of a package. Cycles do not count, because the single files import each other. */
 function isRefused(from: string, to: string): boolean {
-  return refused.some((violation) => violation.from === from && violation.to.includes(to));
+  return refused.some((each) => each.rule.name !== 'no-cycles' && each.from === from && each.to.includes(to));
 }
 
 function violations(): typeof refused {
