@@ -52,9 +52,7 @@ interface Row {
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-bench-'));
-const pool = new WorkerPool(CASES, jobs, (message) => {
-  print(message);
-});
+const pool = new WorkerPool(CASES, { jobs, source: null, warn: print });
 const rows: Row[] = [];
 print(
   `${'mutant'.padEnd(25)}${'seed'.padStart(5)}   ${'events'.padEnd(16)}${'nodes'.padStart(6)}${'faults'.padStart(8)}` +

@@ -9,25 +9,28 @@ import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BuildFailure, Plugin } from 'esbuild';
 import { printable } from '../base/printable.ts';
+import { withBundler } from '../io/bundler.ts';
 import { failure, reasonOf, usageError } from '../io/exit.ts';
 import { withoutExtension } from '../io/input-files.ts';
 import { packageUrl } from '../io/package-files.ts';
+import { enableSourceMaps } from './source-maps.ts';
+import { type CodeScope, importUserCode } from './user-code.ts';
 
 const PUBLIC_API = packageUrl('dist/index.js').href;
 const VIRTUAL_TIME = packageUrl('dist/systems/library/virtual-time/virtual-time.js').href;
 const MOST_ERRORS = 5;
 
 /**
- * Compiles `file`, passes the path of the compiled module to `load`, and removes the module afterwards.
+ * Compiles `file`, imports the compiled module, and removes its file afterwards.
  * `name` is the name of the file in messages.
  */
-export async function withCompiled<T>(file: string, name: string, load: (compiled: string) => Promise<T>): Promise<T> {
+export async function importCompiled(file: string, name: string, scope: CodeScope): Promise<unknown> {
   const folder = makeFolder();
   try {
     const compiled = join(folder, `${withoutExtension(basename(file))}.mjs`);
     await compile(file, compiled, name);
-    process.setSourceMapsEnabled(true);
-    return await load(compiled);
+    enableSourceMaps(scope.ended);
+    return await importUserCode(compiled, name, scope);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -46,7 +49,6 @@ function makeFolder(): string {
 
 /** The module includes everything that the file imports, except this program and Node's own modules. */
 async function compile(file: string, compiled: string, name: string): Promise<void> {
-  const esbuild = await import('esbuild');
   const whitewater: Plugin = {
     name: 'whitewater',
     setup(build) {
@@ -55,25 +57,25 @@ async function compile(file: string, compiled: string, name: string): Promise<vo
     },
   };
   try {
-    await esbuild.build({
-      entryPoints: [file],
-      outfile: compiled,
-      bundle: true,
-      format: 'esm',
-      platform: 'node',
-      target: 'node20',
-      sourcemap: 'inline',
-      logLevel: 'silent',
-      plugins: [whitewater],
-      // The compiled module is in another folder than the files that it names.
-      define: { 'import.meta.url': JSON.stringify(pathToFileURL(file).href) },
-    });
+    await withBundler(async (esbuild) =>
+      esbuild.build({
+        entryPoints: [file],
+        outfile: compiled,
+        bundle: true,
+        format: 'esm',
+        platform: 'node',
+        target: 'node20',
+        sourcemap: 'inline',
+        logLevel: 'silent',
+        plugins: [whitewater],
+        // The compiled module is in another folder than the files that it names.
+        define: { 'import.meta.url': JSON.stringify(pathToFileURL(file).href) },
+      }),
+    );
   } catch (error) {
     throw usageError(
       `${name}: the file can't be compiled:\n${isBuildFailure(error) ? errorsText(error) : reasonOf(error)}`,
     );
-  } finally {
-    await esbuild.stop();
   }
 }
 

@@ -7,13 +7,13 @@ import { basename, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { printable } from '../base/printable.ts';
 import type { Scenario } from '../debug/scenario/scenario.ts';
-import { packagePath } from '../io/package-files.ts';
-import { suggestion } from '../system-interface/nearest.ts';
-import { withCompiled } from './compile.ts';
 import { usageError } from '../io/exit.ts';
 import { isScript, refuseMissing, withoutExtension } from '../io/input-files.ts';
-import { importUserCode } from './user-code.ts';
+import { packagePath } from '../io/package-files.ts';
+import { suggestion } from '../system-interface/nearest.ts';
+import { importCompiled } from './compile.ts';
 import { member } from './user-module.ts';
+import { WHOLE_PROCESS } from './whole-process.ts';
 
 export interface NamedScenario {
   readonly name: string;
@@ -50,7 +50,7 @@ export async function loadBuiltIn(name: string): Promise<NamedScenario> {
 
 async function loadFile(file: string, given: string): Promise<NamedScenario> {
   refuseMissing(file, given);
-  const module = await withCompiled(file, given, async (compiled) => importUserCode(compiled, given));
+  const module = await importCompiled(file, given, WHOLE_PROCESS);
   return named(module, nameOf(file), given);
 }
 

@@ -5,17 +5,31 @@
 import { statSync } from 'node:fs';
 import { extname, resolve } from 'node:path';
 import { printable } from '../base/printable.ts';
-import { suggestion } from '../system-interface/nearest.ts';
-import { findSystem, systems } from '../systems/registry.ts';
-import type { System } from '../system-interface/system.ts';
-import type { SystemSource } from '../campaign/workers/batch.ts';
 import { usageError } from '../io/exit.ts';
 import { isScript, MAELSTROM, PIPE, refuseMissing } from '../io/input-files.ts';
 import { shown } from '../io/invocation.ts';
-import { untrapped } from '../io/trap.ts';
+import { suggestion } from '../system-interface/nearest.ts';
+import type { System } from '../system-interface/system.ts';
+import { findSystem, systems } from '../systems/registry.ts';
+import type { CodeScope } from './user-code.ts';
 import { importModuleOfUser, member } from './user-module.ts';
-import { expectUserCode, type LoopAdvice } from './user-runs.ts';
-import { expectCrashes } from '../campaign/workers/workers.ts';
+import { type LoopAdvice, withTimeLimit } from './user-runs.ts';
+
+/** Where a system comes from: built in, or loaded from a file of the user. */
+export type SystemSource =
+  | { readonly type: 'name'; readonly name: string }
+  | { readonly type: 'file'; readonly file: string }
+  /** A shared library. */
+  | { readonly type: 'library'; readonly file: string }
+  /** A program that is connected by pipes. */
+  | { readonly type: 'pipe'; readonly file: string }
+  /** A program that runs as the nodes of a Maelstrom cluster. `file` starts with `maelstrom:`. */
+  | { readonly type: 'maelstrom'; readonly file: string };
+
+/** Whether the system may crash the process that calls it directly. */
+export function mayCrash({ type }: SystemSource): boolean {
+  return type === 'library';
+}
 
 /** Parses `--system`: a path if it looks like one, otherwise a name. Default: the first built-in system. */
 export function systemSource(given: string | undefined): SystemSource {
@@ -28,10 +42,20 @@ export function systemSource(given: string | undefined): SystemSource {
   return { type: 'name', name: given };
 }
 
-export async function loadSystem(source: SystemSource): Promise<System> {
-  if (source.type === 'file') return loadSystemFile(source.file);
-  if (source.type === 'library') return loadLibrary(source.file);
-  if (source.type === 'pipe') return loadPiped(source.file);
+/**
+ * How a shared library is called. `isolated`: in a process of its own, which is slow. `direct`: in this process, which
+ * it may crash.
+ */
+export type LibraryCalls = 'isolated' | 'direct';
+
+export async function loadSystem(
+  source: SystemSource,
+  scope: CodeScope,
+  calls: LibraryCalls = 'isolated',
+): Promise<System> {
+  if (source.type === 'file') return loadSystemFile(source.file, scope);
+  if (source.type === 'library') return loadLibrary(source.file, scope, calls);
+  if (source.type === 'pipe') return loadPiped(source.file, scope);
   if (source.type === 'maelstrom') return loadMaelstrom(source.file.slice(MAELSTROM.length));
   const system = findSystem(source.name);
   if (system !== undefined) return system;
@@ -54,9 +78,9 @@ function howToUse(path: string): string | null {
   return `to test a program, use --system "${PIPE}${shown(path)}" (see docs/guides/libraries-pipe.md)`;
 }
 
-async function importSystem(file: string, name: string): Promise<unknown> {
+async function importSystem(file: string, name: string, scope: CodeScope): Promise<unknown> {
   try {
-    return await importModuleOfUser(file, name);
+    return await importModuleOfUser(file, name, scope);
   } catch (error) {
     const hint = howToUse(file);
     throw hint === null ? error : usageError(`${name}: ${hint}`);
@@ -68,24 +92,22 @@ export function knownSystems(loaded: System): readonly System[] {
   return [loaded, ...systems().filter(({ name }) => name !== loaded.name)];
 }
 
-/** Only processes that may crash call a library directly. */
-async function loadLibrary(file: string): Promise<System> {
+async function loadLibrary(file: string, { ended }: CodeScope, calls: LibraryCalls): Promise<System> {
   const name = `--system ${shown(file)}`;
   refuseMissing(file, name);
   const { foreignLibrary } = await import('../systems/library/binary/foreign-library.ts');
   return foreign(name, async () => {
-    if (process.env['WHITEWATER_LIBRARY'] !== undefined) {
+    if (calls === 'direct') {
       return foreignLibrary(await (await import('../runtimes/shared-library/library-file.ts')).openLibrary(file));
     }
-    expectCrashes();
     const { IsolatedLibrary } = await import('../runtimes/shared-library/isolated-library.ts');
-    return foreignLibrary(new IsolatedLibrary(file));
+    return foreignLibrary(new IsolatedLibrary(file, ended));
   });
 }
 
-async function loadPiped(given: string): Promise<System> {
+async function loadPiped(given: string, { ended }: CodeScope): Promise<System> {
   const { pipedLibrary } = await import('../systems/library/pipe/piped-library.ts');
-  return foreign(`--system ${given}`, async () => pipedLibrary(given.slice(PIPE.length)));
+  return foreign(`--system ${given}`, async () => pipedLibrary(given.slice(PIPE.length), ended));
 }
 
 const PROGRAM_LOOP: LoopAdvice = {
@@ -99,14 +121,11 @@ const PROGRAM_LOOP: LoopAdvice = {
 /** `seconds` is the time after which code that does not return is ended. Undefined: the default. */
 export async function loadMaelstrom(file: string, seconds?: number): Promise<System> {
   refuseMissing(file, shown(file));
-  (await import('../runtimes/process/subprocess.ts')).setOutside(untrapped);
   const { loadProgram } = await import('./programs.ts');
   const { ProgramLoadError } = await import('../runtimes/program.ts');
   const { maelstromSystem } = await import('../systems/maelstrom/system.ts');
   try {
-    const system = maelstromSystem(await loadProgram(file));
-    expectUserCode(seconds, PROGRAM_LOOP);
-    return system;
+    return withTimeLimit(maelstromSystem(await loadProgram(file)), seconds, PROGRAM_LOOP);
   } catch (error) {
     throw error instanceof ProgramLoadError
       ? usageError(`${shown(file)}: ${error.message.split('\n').map(printable).join('\n')}`)
@@ -116,7 +135,6 @@ export async function loadMaelstrom(file: string, seconds?: number): Promise<Sys
 
 async function foreign(name: string, load: () => Promise<System>): Promise<System> {
   const { LoadFailure } = await import('../runtimes/binary-interface/channel.ts');
-  (await import('../runtimes/process/subprocess.ts')).setOutside(untrapped);
   try {
     return await load();
   } catch (error) {
@@ -125,14 +143,14 @@ async function foreign(name: string, load: () => Promise<System>): Promise<Syste
   }
 }
 
-async function loadSystemFile(file: string): Promise<System> {
+async function loadSystemFile(file: string, scope: CodeScope): Promise<System> {
   const name = `--system ${shown(file)}`;
   refuseMissing(file, name);
-  const candidate = exportedSystem(await importSystem(file, name));
+  const candidate = exportedSystem(await importSystem(file, name, scope));
   const lacking = missingMembers(candidate);
   if (lacking.length === 0 && isSystem(candidate)) {
-    expectUserCode();
-    return candidate;
+    // A module can export a built-in system, which pages and cases recognise by its identity.
+    return findSystem(candidate.name) === candidate ? candidate : withTimeLimit(candidate);
   }
   throw usageError(
     `${name}: the module must export a System, as \`system\` or as its default (see defineSystem); ` +

@@ -4,28 +4,28 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { withCompiled } from './compile.ts';
+import { importCompiled } from './compile.ts';
 import { provideOwnPackage } from './own-package.ts';
-import { importModule, importUserCode, loadError } from './user-code.ts';
+import { type CodeScope, importModule, loadError } from './user-code.ts';
 import { placeOf } from './user-error.ts';
 
 /** `name` is the name of the file in messages. */
-export async function importModuleOfUser(file: string, name: string): Promise<unknown> {
-  return /\.[cm]?js$/.test(file) ? importJavaScript(file, name) : importCompiled(file, name);
+export async function importModuleOfUser(file: string, name: string, scope: CodeScope): Promise<unknown> {
+  return /\.[cm]?js$/.test(file) ? importJavaScript(file, name, scope) : importCompiled(file, name, scope);
 }
 
 /**
  * Imports a JavaScript file directly, because it may depend on its location. If this fails before any of its
  * code runs, the file is compiled first.
  */
-async function importJavaScript(file: string, name: string): Promise<unknown> {
-  if (isMisplacedModule(file)) return importCompiled(file, name);
+async function importJavaScript(file: string, name: string, scope: CodeScope): Promise<unknown> {
+  if (isMisplacedModule(file)) return importCompiled(file, name, scope);
   provideOwnPackage();
   try {
-    return await importModule(file, name);
+    return await importModule(file, name, scope);
   } catch (error) {
     if (placeOf(error) !== undefined) throw loadError(error, name);
-    return importCompiled(file, name);
+    return importCompiled(file, name, scope);
   }
 }
 
@@ -49,10 +49,6 @@ function packageType(folder: string): unknown {
   } catch {
     return undefined;
   }
-}
-
-async function importCompiled(file: string, name: string): Promise<unknown> {
-  return withCompiled(file, name, async (compiled) => importUserCode(compiled, name));
 }
 
 /** Returns a member of an exported value, or undefined if there is none. */

@@ -3,8 +3,9 @@
  * Node.js can interrupt a script from outside, with everything that the script has called.
  */
 import { Script } from 'node:vm';
-import { EndlessLoop, setTimeLimit } from '../run/time-limit.ts';
 import { shown } from '../io/invocation.ts';
+import { EndlessLoop } from '../run/time-limit.ts';
+import type { System } from '../system-interface/system.ts';
 import { placeOf } from './user-error.ts';
 
 const LIMIT_S = 30;
@@ -21,16 +22,36 @@ export interface LoopAdvice {
   readonly source: string;
 }
 
-/** From now on, a part of a run throws an `EndlessLoop` if it takes longer than this. */
-export function expectUserCode(seconds = LIMIT_S, advice?: LoopAdvice): void {
-  setTimeLimit((part) => {
+/** Returns a copy of the system. A part of its runs throws an `EndlessLoop` if it takes longer than `seconds`. */
+export function withTimeLimit(system: System, seconds = LIMIT_S, advice?: LoopAdvice): System {
+  const limitTime = (part: () => void): void => {
     Reflect.set(globalThis, MEMBER, part);
     try {
       call.runInThisContext({ timeout: 1000 * seconds });
     } catch (error) {
       throw isTimeout(error) ? endlessLoop(seconds, advice) : located(error);
+    } finally {
+      Reflect.deleteProperty(globalThis, MEMBER);
     }
-  });
+  };
+  return { ...system, ...boundMembers(system), limitTime };
+}
+
+/** A system can be an instance of a class, whose methods are inherited and need the original as `this`. */
+function boundMembers(system: System): object {
+  const names: string[] = [];
+  for (let holder: object | null = system; holder !== null && holder !== Object.prototype;) {
+    names.push(...Object.getOwnPropertyNames(holder));
+    holder = Reflect.getPrototypeOf(holder);
+  }
+  return Object.fromEntries(
+    names
+      .filter((name) => name !== 'constructor')
+      .map((name): [string, unknown] => {
+        const value: unknown = Reflect.get(system, name);
+        return [name, typeof value === 'function' ? value.bind(system) : value];
+      }),
+  );
 }
 
 function endlessLoop(seconds: number, advice: LoopAdvice | undefined): EndlessLoop {

@@ -18,7 +18,7 @@ import type { Inspection, System } from '../system-interface/system.ts';
 import { findVariant } from '../system-interface/variants.ts';
 import type { Case, ChoiceTable, StopAt } from './cases/case-type.ts';
 import { reaches } from './kills.ts';
-import { EndlessLoop, withinTimeLimit } from './time-limit.ts';
+import { EndlessLoop } from './time-limit.ts';
 
 export interface Outcome {
   readonly verdict: 'passed' | 'violated' | 'unknown';
@@ -62,7 +62,7 @@ export function run(testCase: Case, system: System, watchers: readonly Watcher[]
   const running = prepare(testCase, system, makeChoices(testCase.plan, testCase.choices), watchers);
   let thrown: Violation | null = null;
   try {
-    driveToEnd(running, testCase.stopAt);
+    driveToEnd(running, testCase.stopAt, system);
   } catch (error) {
     thrown = violationOf(error, running.simulator);
   }
@@ -72,16 +72,22 @@ export function run(testCase: Case, system: System, watchers: readonly Watcher[]
 /** This many events take a fraction of a second, unless one of them never ends. */
 const EVENTS_WITHIN_LIMIT = 10_000;
 
-function driveToEnd({ simulator, protocol, inspection: { violations } }: Running, stopAt: StopAt): void {
+function driveToEnd(
+  { simulator, protocol, inspection: { violations } }: Running,
+  stopAt: StopAt,
+  system: System,
+): void {
   const { moment } = simulator;
   const isOver = (): boolean => stopAt !== 'end' && reaches(violations, stopAt);
   let pauseAt = 0;
   const stops = (): boolean => moment.event >= pauseAt || (violations.length > 0 && isOver());
+  const part = (): void => {
+    drive(simulator, protocol, Infinity, stops);
+  };
   do {
     pauseAt = moment.event + EVENTS_WITHIN_LIMIT;
-    withinTimeLimit(() => {
-      drive(simulator, protocol, Infinity, stops);
-    });
+    if (system.limitTime === undefined) part();
+    else system.limitTime(part);
   } while (moment.event >= pauseAt && !isOver());
   simulator.finish(false);
 }

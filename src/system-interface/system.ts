@@ -26,6 +26,8 @@ export interface System<V extends Vocabulary = Vocabulary> {
   readonly protocol: Protocol<V>;
   /** Whether the same case always gives the same run. False: its runs can't be replayed or shrunk. Absent: true. */
   readonly isRepeatable?: boolean;
+  /** Calls a part of a run, and throws if it does not return in time. Whitewater adds this when it loads a system. */
+  limitTime?(part: () => void): void;
   readonly mutants: readonly Mutant<V>[];
   /**
    * Variants that test the checkers: some look wrong but are correct, others run with faults that no such

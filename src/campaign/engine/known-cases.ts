@@ -3,14 +3,14 @@
  * bug. Cases of another system or mutant are ignored.
  */
 import { printable } from '../../base/printable.ts';
-import { run } from '../../run/run.ts';
-import type { System } from '../../system-interface/system.ts';
-import { casesIn, readCase, type ReadCase } from '../../loading/case-files.ts';
+import type { Output } from '../../cli/terminal/output.ts';
 import { kindOfPath } from '../../io/input-files.ts';
 import { shown } from '../../io/invocation.ts';
-import type { Output } from '../../cli/terminal/output.ts';
 import { trapped } from '../../io/trap.ts';
-import { runUserCode } from '../../loading/user-code.ts';
+import { casesIn, readCase, type ReadCase } from '../../loading/case-files.ts';
+import { runUserCode } from '../../loading/whole-process.ts';
+import { run } from '../../run/run.ts';
+import type { System } from '../../system-interface/system.ts';
 import type { CampaignSubject, KnownBugs } from './request.ts';
 
 /**

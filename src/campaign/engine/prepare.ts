@@ -4,31 +4,31 @@
  */
 import { resolve } from 'node:path';
 import { printable } from '../../base/printable.ts';
+import { checkMutant, profileOf, swarmOptions } from '../../cli/options/options.ts';
+import type { Output } from '../../cli/terminal/output.ts';
+import { usageError } from '../../io/exit.ts';
+import { shown } from '../../io/invocation.ts';
+import { trapped } from '../../io/trap.ts';
+import { knownSystems, loadSystem, systemSource, type SystemSource } from '../../loading/systems.ts';
+import { runUserCode, WHOLE_PROCESS } from '../../loading/whole-process.ts';
 import { whyUnreachable } from '../../run/unreachable.ts';
 import { programVersion } from '../../run/version.ts';
 import { findVariant } from '../../system-interface/variants.ts';
-import { runSeed, type SystemSource } from '../workers/batch.ts';
-import { usageError } from '../../io/exit.ts';
-import { shown } from '../../io/invocation.ts';
-import { checkMutant, profileOf, swarmOptions } from '../../cli/options/options.ts';
-import type { Output } from '../../cli/terminal/output.ts';
 import type { StoredSettings } from '../store/settings.ts';
 import type { Store } from '../store/store.ts';
 import type { CampaignRow } from '../store/stored-campaign.ts';
-import { subjectName } from './subject-name.ts';
-import { knownSystems, loadSystem, systemSource } from '../../loading/systems.ts';
-import { trapped } from '../../io/trap.ts';
-import { runUserCode } from '../../loading/user-code.ts';
+import { runSeed } from '../workers/batch.ts';
 import { keptRequest } from './kept-request.ts';
 import { knownBugs } from './known-cases.ts';
 import { checkFolder } from './records/leave-record.ts';
 import { type CampaignRequest, type CampaignSubject, DEFAULT_SHRINK_ATTEMPTS } from './request.ts';
+import { subjectName } from './subject-name.ts';
 
 /** Loads the system of a request, without the known bugs. */
 export async function subjectOf(request: CampaignRequest): Promise<CampaignSubject> {
   const source = systemSource(request.system);
   if (request.queue !== undefined) await checkQueue(request.queue, source);
-  const system = await loadSystem(source);
+  const system = await loadSystem(source, WHOLE_PROCESS);
   return {
     source,
     system,

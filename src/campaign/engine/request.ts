@@ -1,8 +1,8 @@
 /** The options of `campaign`, and the system that it tests. */
-import type { Seeds, Shard } from '../results/shard.ts';
+import type { SystemSource } from '../../loading/systems.ts';
 import type { StopAt } from '../../run/cases/case-type.ts';
 import type { FixedValues, Profile, System } from '../../system-interface/system.ts';
-import type { SystemSource } from '../workers/batch.ts';
+import type { Seeds, Shard } from '../results/shard.ts';
 
 /** The default limit for attempts to shrink one kind of violation. Most cases need only a few hundred. */
 export const DEFAULT_SHRINK_ATTEMPTS = 5000;

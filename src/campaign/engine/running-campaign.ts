@@ -137,7 +137,8 @@ export class RunningCampaign {
       output,
     } = this;
     const threads = Math.min(jobs, seeds);
-    if (url === undefined) return new WorkerPool(SEEDS, threads, output.warn, this.ownThread());
+    if (url === undefined)
+      return new WorkerPool(SEEDS, { jobs: threads, source: this.subject.source, warn: output.warn }, this.ownThread());
     const { openQueuePool } = await import('../queue/queue-pool.ts');
     return openQueuePool({
       url,

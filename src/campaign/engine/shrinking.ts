@@ -5,26 +5,26 @@
  */
 import { basename, dirname } from 'node:path';
 import { printable } from '../../base/printable.ts';
-import type { Finding } from '../results/fold.ts';
+import type { Output } from '../../cli/terminal/output.ts';
+import type { ProgressState } from '../../cli/terminal/progress.ts';
 import { beyondCalm } from '../../debug/shrink/measure.ts';
-import { LibraryOverrun } from '../../runtimes/binary-interface/channel.ts';
+import { shown } from '../../io/invocation.ts';
+import { trapped } from '../../io/trap.ts';
+import { saveCase, shrunkName } from '../../loading/case-files.ts';
+import { runUserCode } from '../../loading/whole-process.ts';
 import { scenarioSource } from '../../report/source/scenario-source.ts';
 import type { Case } from '../../run/cases/case-type.ts';
 import { findTarget, type ViolatingRun } from '../../run/target.ts';
 import { EndlessLoop } from '../../run/time-limit.ts';
-import { saveCase, shrunkName } from '../../loading/case-files.ts';
-import { CASES, type CasesTask, type CaseTrial } from '../workers/case-trials.ts';
-import { shown } from '../../io/invocation.ts';
-import type { Output } from '../../cli/terminal/output.ts';
-import { WorkerPool } from '../workers/pool.ts';
-import type { ProgressState } from '../../cli/terminal/progress.ts';
-import { type Shrinking, shrinkingOf } from '../workers/shrink-on-pool.ts';
-import { shrunkResult } from './shrunk-result.ts';
+import { LibraryOverrun } from '../../runtimes/binary-interface/channel.ts';
+import type { Finding } from '../results/fold.ts';
 import type { CampaignWriter } from '../store/campaign-writer.ts';
 import type { StoredCampaign, StoredShrunk } from '../store/stored-campaign.ts';
-import { trapped } from '../../io/trap.ts';
-import { runUserCode } from '../../loading/user-code.ts';
+import { CASES, type CasesTask, type CaseTrial } from '../workers/case-trials.ts';
+import { WorkerPool } from '../workers/pool.ts';
+import { type Shrinking, shrinkingOf } from '../workers/shrink-on-pool.ts';
 import { type CampaignRequest, type CampaignSubject, DEFAULT_SHRINK_ATTEMPTS } from './request.ts';
+import { shrunkResult } from './shrunk-result.ts';
 
 /** The maximum number of signatures to shrink, so that a campaign of a badly broken system still ends. */
 export const MOST_SHRUNK = 10;
@@ -87,7 +87,11 @@ export class CampaignShrinking {
     const left = [...this.waiting].flatMap(([signature, waiting]) => (this.shrunk.has(signature) ? [] : [waiting]));
     if (left.length === 0) return;
     const startMs = performance.now();
-    const pool = new WorkerPool(CASES, this.request.jobs, this.output.warn);
+    const pool = new WorkerPool(CASES, {
+      jobs: this.request.jobs,
+      source: this.subject.source,
+      warn: this.output.warn,
+    });
     this.pool = pool;
     try {
       this.done = this.waiting.size - left.length;

@@ -24,7 +24,7 @@ export interface WorkerResult {
 export type Bench = ReturnType<typeof openBench>;
 
 export function openBench(redis: Redis, threads: number, output: Output) {
-  const pool = new WorkerPool(SEEDS, threads, output.warn);
+  const pool = new WorkerPool(SEEDS, { jobs: threads, source: null, warn: output.warn });
   /** The batches that are running in threads. Batches that only wait for Redis are not included. */
   const computing = new Set<Promise<unknown>>();
   let result: WorkerResult = { batches: 0, seeds: 0, refused: 0 };

@@ -152,7 +152,7 @@ class QueuePool implements SeedPool {
 
   hurry(): void {
     this.here?.hurry();
-    this.hurryTimer = setTimeout(() => {
+    this.hurryTimer ??= setTimeout(() => {
       this.answerAll();
     }, HURRY_MS);
   }
@@ -250,7 +250,7 @@ class QueuePool implements SeedPool {
     const { threads, output } = this.setup;
     output.warn(`no worker has finished ${SEEDS.words(task)}; running them here`);
     this.underWay.delete(task.from);
-    this.here ??= new WorkerPool<BatchTask, SeedResult>(SEEDS, threads, output.warn);
+    this.here ??= new WorkerPool<BatchTask, SeedResult>(SEEDS, { jobs: threads, source: null, warn: output.warn });
     void this.here.run(task).then(answer);
   }
 

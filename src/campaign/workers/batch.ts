@@ -3,32 +3,22 @@
  * that a run needs.
  */
 import { assert, at } from '../../base/assert.ts';
+import type { CheckerClass } from '../../facts/checker.ts';
+import { reasonOf } from '../../io/exit.ts';
+import type { Plan } from '../../kernel/plan.ts';
+import type { SystemSource } from '../../loading/systems.ts';
+import type { Case, StopAt } from '../../run/cases/case-type.ts';
+import { reaches } from '../../run/kills.ts';
+import { findProfile } from '../../run/plans/profile.ts';
+import { caseOf, drawCase, type SwarmOptions } from '../../run/plans/swarm.ts';
+import { run } from '../../run/run.ts';
+import { EndlessLoop } from '../../run/time-limit.ts';
+import type { System } from '../../system-interface/system.ts';
 import { Covered } from '../results/covered.ts';
 import type { SeedResult } from '../results/fold.ts';
 import { Measured } from '../results/measured.ts';
 import { reportedViolation } from '../results/reported.ts';
-import type { CheckerClass } from '../../facts/checker.ts';
-import type { Plan } from '../../kernel/plan.ts';
-import type { Case, StopAt } from '../../run/cases/case-type.ts';
-import { reaches } from '../../run/kills.ts';
-import { findProfile } from '../../run/plans/profile.ts';
-import { run } from '../../run/run.ts';
-import { caseOf, drawCase, type SwarmOptions } from '../../run/plans/swarm.ts';
-import { EndlessLoop } from '../../run/time-limit.ts';
-import type { System } from '../../system-interface/system.ts';
-import { reasonOf } from '../../io/exit.ts';
 import { type Pool, runItems, type TaskKind, type TaskResult } from './task.ts';
-
-/** Where a system comes from: built in, or loaded from a file of the user. */
-export type SystemSource =
-  | { readonly type: 'name'; readonly name: string }
-  | { readonly type: 'file'; readonly file: string }
-  /** A shared library. */
-  | { readonly type: 'library'; readonly file: string }
-  /** A program that is connected by pipes. */
-  | { readonly type: 'pipe'; readonly file: string }
-  /** A program that runs as the nodes of a Maelstrom cluster. `file` starts with `maelstrom:`. */
-  | { readonly type: 'maelstrom'; readonly file: string };
 
 /** The settings that all seeds of a batch have in common. */
 export interface SeedSpec {

@@ -5,11 +5,11 @@
 import { at } from '../../base/assert.ts';
 import { type Aim, violationIn } from '../../debug/shrink/aim.ts';
 import type { Proposal, Shown } from '../../debug/shrink/conversation.ts';
+import { reasonOf } from '../../io/exit.ts';
+import type { SystemSource } from '../../loading/systems.ts';
 import type { Case } from '../../run/cases/case-type.ts';
 import type { System } from '../../system-interface/system.ts';
-import type { SystemSource } from './batch.ts';
 import type { BatchSize } from './batch-size.ts';
-import { reasonOf } from '../../io/exit.ts';
 import type { WorkerPool } from './pool.ts';
 import { runItems, type TaskKind, type TaskResult } from './task.ts';
 
@@ -59,7 +59,7 @@ export interface Search {
 /**
  * Returns the first of the proposed cases that shows the violation, or null if none does. The result does not
  * depend on the number of workers: cases before a hit are still tried, and hits after it are discarded.
- * Returns 'stopped' if `stop` returned true or the pool was told to hurry before the result was certain.
+ * Returns 'stopped' if `stop` returned true or `hurry` was called before the result was certain.
  */
 export async function firstShown(
   pool: WorkerPool<CasesTask, CaseTrial>,

@@ -9,10 +9,12 @@
  */
 import { setMaxListeners } from 'node:events';
 import { setImmediate } from 'node:timers/promises';
+import type { Piscina } from 'piscina';
 import { reasonOf } from '../../io/exit.ts';
+import { mayCrash, type SystemSource } from '../../loading/systems.ts';
+import { Processes } from './processes.ts';
 import type { Pool, TaskKind, TaskResult, Workers } from './task.ts';
-import { takeThreads } from './threads.ts';
-import { releaseWorkers, takeWorkers } from './workers.ts';
+import { startThreads, type ThreadReserve } from './threads.ts';
 
 /** Tasks normally take a fraction of a second. After this time, a task is considered stuck. */
 const TASK_LIMIT_MS = 120_000;
@@ -22,6 +24,19 @@ const HURRY_MS = 2000;
 const MOST_WARNINGS = 5;
 /** The initial estimate of the time for one item in the main thread. */
 const FIRST_ITEM_MS = 20;
+/** The highest estimate of the time in which threads start. A process may be old before it creates a pool. */
+const LONGEST_START_MS = 2000;
+
+export interface PoolSetup {
+  /** The number of workers. */
+  readonly jobs: number;
+  /** The system of all tasks. If it may crash, the workers are processes. Null: only built-in systems. */
+  readonly source: SystemSource | null;
+  /** Called when a worker has failed. */
+  readonly warn: (message: string) => void;
+  /** Provides threads, and receives them when the pool closes. Absent: the pool starts and ends its own. */
+  readonly reserve?: ThreadReserve;
+}
 
 /** Runs tasks in the main thread. Only for code that always returns and never ends the process. */
 export interface OwnThread<Task, Result> {
@@ -33,13 +48,13 @@ export interface OwnThread<Task, Result> {
 export class WorkerPool<Task, Result> implements Pool<Task, Result> {
   readonly jobs: number;
   private readonly kind: TaskKind<Task, Result>;
-  private readonly warn: (message: string) => void;
+  private readonly setup: PoolSetup;
   /** Null after threads have been started. */
   private own: OwnThread<Task, Result> | null;
   private readonly ownRun = { items: 0, ms: 0 };
   /** Settles when the last task in the main thread ends. These tasks run one after the other. */
   private ownTurn: Promise<unknown> = Promise.resolve();
-  private threads: ReturnType<typeof takeWorkers<Task, TaskResult<Result>>> | null = null;
+  private threads: Promise<Piscina<Task, TaskResult<Result>> | Processes<Task, TaskResult<Result>>> | null = null;
   private underWay = 0;
   private closed = false;
   /** Aborted to stop all running tasks. */
@@ -48,16 +63,11 @@ export class WorkerPool<Task, Result> implements Pool<Task, Result> {
   /** The warnings so far. Equal ones are given once. */
   private readonly warnings = new Set<string>();
 
-  /** `warn` is called when a thread has failed. Without `own`, all tasks run in threads. */
-  constructor(
-    kind: TaskKind<Task, Result>,
-    jobs: number,
-    warn: (message: string) => void,
-    own: OwnThread<Task, Result> | null = null,
-  ) {
+  /** Without `own`, all tasks run in workers. */
+  constructor(kind: TaskKind<Task, Result>, setup: PoolSetup, own: OwnThread<Task, Result> | null = null) {
     this.kind = kind;
-    this.jobs = jobs;
-    this.warn = warn;
+    this.jobs = setup.jobs;
+    this.setup = setup;
     this.own = own;
     setMaxListeners(0, this.abandoned.signal);
   }
@@ -75,7 +85,7 @@ export class WorkerPool<Task, Result> implements Pool<Task, Result> {
 
   /** Stops all tasks that take longer than two more seconds. Stopped tasks have no results. */
   hurry(): void {
-    this.hurryTimer = setTimeout(() => {
+    this.hurryTimer ??= setTimeout(() => {
       this.abandoned.abort();
     }, HURRY_MS);
   }
@@ -87,8 +97,16 @@ export class WorkerPool<Task, Result> implements Pool<Task, Result> {
     const threads = await this.threads;
     this.threads = null;
     if (threads === null) return;
-    if (this.underWay === 0 && !this.abandoned.signal.aborted) await releaseWorkers(threads);
+    const { reserve } = this.setup;
+    const isIdle = this.underWay === 0 && !this.abandoned.signal.aborted;
+    if (isIdle && reserve !== undefined && !(threads instanceof Processes)) reserve.keep(threads);
     else await threads.destroy();
+  }
+
+  private async startWorkers(): Promise<Piscina<Task, TaskResult<Result>> | Processes<Task, TaskResult<Result>>> {
+    const { jobs, source, reserve } = this.setup;
+    if (source !== null && mayCrash(source)) return new Processes(jobs);
+    return reserve === undefined ? startThreads(jobs) : reserve.take(jobs);
   }
 
   /**
@@ -120,13 +138,13 @@ export class WorkerPool<Task, Result> implements Pool<Task, Result> {
     const { items: done, ms } = this.ownRun;
     const nextMs = (done === 0 ? FIRST_ITEM_MS : ms / done) / 2;
     const parallel = Math.max(0.1, 1 - 1 / this.jobs);
-    return (items - done) * nextMs * parallel > performance.now();
+    return (items - done) * nextMs * parallel > Math.min(performance.now(), LONGEST_START_MS);
   }
 
   private async runInThread(task: Task): Promise<TaskResult<Result>> {
     this.underWay++;
     try {
-      this.threads ??= takeWorkers(this.jobs);
+      this.threads ??= this.startWorkers();
       return await within(await this.threads, this.kind, task, TASK_LIMIT_MS, this.abandoned.signal);
     } catch (error) {
       if (this.closed || this.abandoned.signal.aborted) return { results: [], wallMs: 0 };
@@ -142,7 +160,7 @@ export class WorkerPool<Task, Result> implements Pool<Task, Result> {
   private warnOnce(message: string): void {
     if (this.warnings.has(message) || this.warnings.size >= MOST_WARNINGS) return;
     this.warnings.add(message);
-    this.warn(message);
+    this.setup.warn(message);
   }
 }
 
@@ -169,7 +187,7 @@ async function isolate<Task, Result>(
   task: Task,
   abandoned: AbortSignal,
 ): Promise<TaskResult<Result>> {
-  const alone = await takeThreads<Task, TaskResult<Result>>(1);
+  const alone = await startThreads<Task, TaskResult<Result>>(1);
   try {
     return await oneByOne(kind, task, async (item) => {
       const result = await runAlone(alone, kind, task, item, abandoned);

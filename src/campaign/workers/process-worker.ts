@@ -2,16 +2,16 @@
  * The main thread of a worker process. It passes each task to a worker thread, and ends the process if the thread does
  * not return or uses too much memory. The task is then repeated in a way that shows which event is the cause.
  */
-import { ANSWER_LIMIT_S, MEMORY_LIMIT_MB } from '../../runtimes/process/watchdog.ts';
 import { reasonOf } from '../../io/exit.ts';
+import { ANSWER_LIMIT_S, MEMORY_LIMIT_MB } from '../../runtimes/process/watchdog.ts';
 import type { ProcessResult, ProcessTask } from './processes.ts';
-import { takeThreads } from './threads.ts';
+import { startThreads } from './threads.ts';
 
 const LOOK_MS = 250;
 /** A task consists of several runs, so it may take longer than a single answer. */
 const TASK_LIMIT_MS = 3 * ANSWER_LIMIT_S * 1000;
 
-const threads = takeThreads<unknown, unknown>(1);
+const threads = startThreads<unknown, unknown>(1);
 let startedMs = Infinity;
 
 process.on('message', (message: ProcessTask) => {
@@ -22,9 +22,10 @@ process.on('message', (message: ProcessTask) => {
   });
 });
 
+/** This process may crash, so it uses the functions of `worker.ts` that call a library directly. */
 async function work({ name, task }: ProcessTask): Promise<ProcessResult> {
   try {
-    return { type: 'done', result: await (await threads).run(task, { name }) };
+    return { type: 'done', result: await (await threads).run(task, { name: `${name}Directly` }) };
   } catch (error) {
     return { type: 'failed', reason: reasonOf(error) };
   }

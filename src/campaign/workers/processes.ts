@@ -8,6 +8,7 @@ import type { Workers } from './task.ts';
 
 const WORKER = packagePath('dist/campaign/workers/process-worker.js');
 
+/** A task with the name of the function of `worker.ts` that executes it. */
 export interface ProcessTask {
   readonly name: string;
   readonly task: unknown;
@@ -80,7 +81,6 @@ export class Processes<Task, Result> implements Workers<Task, Result> {
   private start(): void {
     const child = fork(WORKER, {
       serialization: 'advanced',
-      env: { ...process.env, WHITEWATER_LIBRARY: '1' },
       execArgv: [],
       // What a library prints would disturb the results of this process.
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],

@@ -2,16 +2,16 @@
  * Runs a shrinker on a pool of workers. The result does not depend on their number, unless a time limit ends
  * the search.
  */
+import type { ProgressState } from '../../cli/terminal/progress.ts';
 import { sizeOf } from '../../debug/shrink/measure.ts';
 import { Shrinker } from '../../debug/shrink/shrinker.ts';
+import { trapped } from '../../io/trap.ts';
+import type { SystemSource } from '../../loading/systems.ts';
 import type { ViolatingRun } from '../../run/target.ts';
 import type { System } from '../../system-interface/system.ts';
-import type { SystemSource } from './batch.ts';
 import { BatchSize } from './batch-size.ts';
 import { type CasesTask, type CaseTrial, firstShown } from './case-trials.ts';
 import type { WorkerPool } from './pool.ts';
-import type { ProgressState } from '../../cli/terminal/progress.ts';
-import { trapped } from '../../io/trap.ts';
 
 /**
  * The target duration of a batch. It is short, because many proposals are accepted, and the remaining
@@ -21,7 +21,7 @@ const BATCH_MS = 25;
 
 export type Shrinking = ReturnType<typeof shrinkingOf>;
 
-/** Prepares to shrink a case. `source` tells the workers where to load the system. */
+/** Prepares to shrink a case. The workers load the system from `source`. */
 export function shrinkingOf(found: ViolatingRun, system: System, source: SystemSource, mostAttempts: number) {
   const shrinker = new Shrinker(found, system);
   /** Whether nothing more can be removed, or the attempts are used up. */
@@ -43,5 +43,5 @@ export function shrinkingOf(found: ViolatingRun, system: System, source: SystemS
     const left = `${faults} faults, ${operations} operations, ${decisions} decisions, ${nodes} nodes`;
     return { part: attempts / mostAttempts, text: `${left} | ${attempts} attempts | ${proposal?.pass ?? 'done'}` };
   };
-  return { shrinker, isOver, run, progress };
+  return { source, shrinker, isOver, run, progress };
 }

@@ -1,7 +1,4 @@
-/**
- * Starts worker threads. A pool that closes passes its idle threads on to the next pool, because a new thread
- * has to load the simulator and compile its critical code first.
- */
+/** Starts worker threads, and keeps idle ones for the next pool. */
 import type { Piscina } from 'piscina';
 import { packagePath } from '../../io/package-files.ts';
 
@@ -12,15 +9,7 @@ const WORKER = packagePath('dist/campaign/workers/worker.js');
  */
 const YOUNG_MB = 384;
 
-/** The released threads. They do not keep the process alive while they are idle. */
-let idle: Piscina | null = null;
-
-export async function takeThreads<Task, Result>(count: number): Promise<Piscina<Task, Result>> {
-  const released = idle;
-  if (released?.maxThreads === count) {
-    idle = null;
-    return released;
-  }
+export async function startThreads<Task, Result>(count: number): Promise<Piscina<Task, Result>> {
   const { Piscina: Threads } = await import('piscina');
   const threads = new Threads<Task, Result>({
     filename: WORKER,
@@ -35,8 +24,30 @@ export async function takeThreads<Task, Result>(count: number): Promise<Piscina<
   return threads;
 }
 
-/** Keeps idle threads for the next pool. */
-export function releaseThreads(threads: Piscina): void {
-  if (idle !== null) void idle.destroy();
-  idle = threads;
+/**
+ * Passes the threads of a closed pool on to the next pool, because a new thread has to load the simulator and compile
+ * its critical code first. Idle threads do not keep the process alive.
+ */
+export class ThreadReserve {
+  private idle: Piscina | null = null;
+
+  /** Returns the idle threads if their number fits, otherwise new ones. */
+  async take<Task, Result>(count: number): Promise<Piscina<Task, Result>> {
+    const { idle } = this;
+    if (idle?.maxThreads !== count) return startThreads(count);
+    this.idle = null;
+    return idle;
+  }
+
+  keep(threads: Piscina): void {
+    void this.idle?.destroy();
+    this.idle = threads;
+  }
+
+  /** Ends the idle threads, with the systems that they have loaded. */
+  async close(): Promise<void> {
+    const { idle } = this;
+    this.idle = null;
+    await idle?.destroy();
+  }
 }

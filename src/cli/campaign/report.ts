@@ -8,6 +8,14 @@ import { basename, join } from 'node:path';
 import { printable } from '../../base/printable.ts';
 import { type MutantsResult, parseMutantsResult } from '../../campaign/results/mutants-result.ts';
 import { type CampaignRecord, parseRecord, RECORD_VERSION } from '../../campaign/results/record.ts';
+import { CliError, EXIT, type ExitCode, failure, reasonOf, usageError } from '../../io/exit.ts';
+import { kindOfPath } from '../../io/input-files.ts';
+import { commandLine, flag, shown } from '../../io/invocation.ts';
+import { tryWrite } from '../../io/whole-file.ts';
+import { CAMPAIGN_FILE, findCases, MUTANTS_FILE, readCase, type ReadCase } from '../../loading/case-files.ts';
+import { pageOf } from '../../loading/pages/page-writer.ts';
+import { knownSystems, loadSystem, systemSource } from '../../loading/systems.ts';
+import { runUserCode, WHOLE_PROCESS } from '../../loading/whole-process.ts';
 import { campaignPage } from '../../report/html/campaign-page.ts';
 import { corpusPage } from '../../report/html/corpus-page.ts';
 import { otherPages } from '../../report/html/folder-parts.ts';
@@ -16,16 +24,8 @@ import { counted } from '../../report/terminal/table.ts';
 import { problemText } from '../../run/cases/problems.ts';
 import type { CorpusResult } from '../../run/replay-result.ts';
 import type { Problem, System } from '../../system-interface/system.ts';
-import { CAMPAIGN_FILE, findCases, MUTANTS_FILE, readCase, type ReadCase } from '../../loading/case-files.ts';
 import { runCorpus } from '../runs/corpus.ts';
-import { CliError, EXIT, type ExitCode, failure, reasonOf, usageError } from '../../io/exit.ts';
-import { kindOfPath } from '../../io/input-files.ts';
-import { commandLine, flag, shown } from '../../io/invocation.ts';
 import type { Output } from '../terminal/output.ts';
-import { pageOf } from '../../loading/pages/page-writer.ts';
-import { knownSystems, loadSystem, systemSource } from '../../loading/systems.ts';
-import { runUserCode } from '../../loading/user-code.ts';
-import { tryWrite } from '../../io/whole-file.ts';
 
 export interface ReportRequest {
   readonly folder: string;
@@ -38,7 +38,7 @@ export interface ReportRequest {
 export const INDEX = 'index.html';
 
 export async function report(request: ReportRequest, output: Output): Promise<ExitCode> {
-  const system = await loadSystem(systemSource(request.system));
+  const system = await loadSystem(systemSource(request.system), WHOLE_PROCESS);
   const pages = runUserCode(`--system ${request.system ?? ''}`, () => writePages(request, knownSystems(system)));
   output.result(
     { pages },

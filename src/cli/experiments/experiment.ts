@@ -141,7 +141,7 @@ async function carryOut(
     return { part, text: `${grouped(done.size)} of ${counted(trials.length, 'trial')}${left}` };
   };
   const stopping = 'stopping after the current trials; press Ctrl-C again to stop at once';
-  const ends = await withWorkers(TRIALS, { jobs, output, progress, stopping }, async (pool, isStopped) =>
+  const ends = await withWorkers(TRIALS, { jobs, source: null, output, progress, stopping }, async (pool, isStopped) =>
     runAll(pool, TRIALS, { trials }, isStopped, undefined, done),
   );
   return { ends, done: done.size };

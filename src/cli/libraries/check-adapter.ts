@@ -2,20 +2,20 @@
 import { setImmediate } from 'node:timers/promises';
 import { printable } from '../../base/printable.ts';
 import { type AdapterCheck, checkAdapter as allChecks } from '../../debug/adapter/adapter-checks.ts';
-import { adapterCheckText, adapterSummary } from '../../report/adapter-text.ts';
-import { MESSAGE_TYPES } from '../../systems/library/library.ts';
-import type { System } from '../../system-interface/system.ts';
 import { EXIT, type ExitCode, usageError } from '../../io/exit.ts';
 import { commandLine } from '../../io/invocation.ts';
+import { trapped } from '../../io/trap.ts';
+import { loadSystem, systemSource } from '../../loading/systems.ts';
+import { runUserCode, WHOLE_PROCESS } from '../../loading/whole-process.ts';
+import { adapterCheckText, adapterSummary } from '../../report/adapter-text.ts';
+import type { System } from '../../system-interface/system.ts';
+import { MESSAGE_TYPES } from '../../systems/library/library.ts';
 import { textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
-import { loadSystem, systemSource } from '../../loading/systems.ts';
-import { trapped } from '../../io/trap.ts';
-import { runUserCode } from '../../loading/user-code.ts';
 
 export async function checkAdapter(given: string | undefined, output: Output): Promise<ExitCode> {
   if (given === undefined) throw usageError('check-adapter needs --system LIBRARY');
-  const system = await loadSystem(systemSource(given));
+  const system = await loadSystem(systemSource(given), WHOLE_PROCESS);
   if (!isLibrary(system)) {
     throw usageError(
       `--system ${given}: ${printable(system.name)} has no adapter to check: ` +

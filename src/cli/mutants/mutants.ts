@@ -4,6 +4,8 @@
  * be resumed.
  */
 import { join } from 'node:path';
+import { hunt, type Hunted, type HuntRequest, seedsOf } from '../../campaign/engine/mutants/hunt.ts';
+import { keyOf, type SearchEnd, type SearchTask } from '../../campaign/engine/mutants/search-log.ts';
 import {
   checkersOf,
   type ControlResult,
@@ -11,24 +13,22 @@ import {
   type MutantsResult,
 } from '../../campaign/results/mutants-result.ts';
 import type { CheckerClass } from '../../facts/checker.ts';
-import { mutantsTests } from '../../report/machine/mutants-tests.ts';
+import { EXIT, type ExitCode, usageError } from '../../io/exit.ts';
+import { commandLine, flag, shown } from '../../io/invocation.ts';
+import { tryWrite } from '../../io/whole-file.ts';
+import { loadSystem, systemSource, type SystemSource } from '../../loading/systems.ts';
+import { WHOLE_PROCESS } from '../../loading/whole-process.ts';
 import { mutantsMarkdown } from '../../report/campaigns/mutants-markdown.ts';
 import { mutantsText } from '../../report/campaigns/mutants-text.ts';
+import { mutantsTests } from '../../report/machine/mutants-tests.ts';
 import { figuresOf } from '../../run/kills.ts';
 import { searchPlan } from '../../run/search-plan.ts';
 import { whyUnreachable } from '../../run/unreachable.ts';
 import { programVersion } from '../../run/version.ts';
 import type { Control, Mutant, Profile, System } from '../../system-interface/system.ts';
-import { type SystemSource } from '../../campaign/workers/batch.ts';
-import { EXIT, type ExitCode, usageError } from '../../io/exit.ts';
-import { hunt, type Hunted, type HuntRequest, seedsOf } from '../../campaign/engine/mutants/hunt.ts';
-import { commandLine, flag, shown } from '../../io/invocation.ts';
-import { tableWidth, textWidth } from '../terminal/look.ts';
 import { profileOf, unknownName } from '../options/options.ts';
+import { tableWidth, textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
-import { keyOf, type SearchEnd, type SearchTask } from '../../campaign/engine/mutants/search-log.ts';
-import { loadSystem, systemSource } from '../../loading/systems.ts';
-import { tryWrite } from '../../io/whole-file.ts';
 
 export interface MutantsRequest extends HuntRequest {
   /** IDs of mutants and controls. Empty means all. */
@@ -49,7 +49,7 @@ export interface MutantsRequest extends HuntRequest {
 
 export async function mutants(request: MutantsRequest, output: Output): Promise<ExitCode> {
   const source = systemSource(request.system);
-  const system = await loadSystem(source);
+  const system = await loadSystem(source, WHOLE_PROCESS);
   const result = await resultOf({ request, system }, source, output);
   const error = save(request.out, result, output);
   output.result(

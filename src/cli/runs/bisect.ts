@@ -5,13 +5,21 @@
  */
 import { existsSync } from 'node:fs';
 import { printable } from '../../base/printable.ts';
+import { BatchSize } from '../../campaign/workers/batch-size.ts';
+import { CASES } from '../../campaign/workers/case-trials.ts';
 import { BisectPlan } from '../../debug/bisect/bisect-plan.ts';
 import type { BisectPoint, BisectResult } from '../../debug/bisect/bisect-result.ts';
 import { continuations } from '../../debug/bisect/continuations.ts';
 import { probabilityOf, type Tally, wilson } from '../../debug/bisect/interval.ts';
 import { inevitableFrom, jumpOf } from '../../debug/bisect/rise.ts';
 import type { Violation } from '../../facts/checker.ts';
+import { EXIT, type ExitCode, usageError } from '../../io/exit.ts';
+import { commandLine, flag, shown } from '../../io/invocation.ts';
+import { trapped } from '../../io/trap.ts';
+import { tryWrite } from '../../io/whole-file.ts';
 import { Trace } from '../../kernel/trace.ts';
+import type { SystemSource } from '../../loading/systems.ts';
+import { runUserCode } from '../../loading/whole-process.ts';
 import { bisectSvg } from '../../report/bisect/bisect-svg.ts';
 import { bisectText } from '../../report/bisect/bisect-text.ts';
 import { EventWords } from '../../report/runs/event-words.ts';
@@ -19,20 +27,12 @@ import type { Case } from '../../run/cases/case-type.ts';
 import { run } from '../../run/run.ts';
 import { findTarget, type ViolatingRun } from '../../run/target.ts';
 import type { System } from '../../system-interface/system.ts';
-import type { SystemSource } from '../../campaign/workers/batch.ts';
-import { BatchSize } from '../../campaign/workers/batch-size.ts';
-import { type BisectRequest, MOST_POINTS, MOST_RUNS } from './bisect-request.ts';
-import { CASES } from '../../campaign/workers/case-trials.ts';
-import { EXIT, type ExitCode, usageError } from '../../io/exit.ts';
 import { runAll, withWorkers } from '../terminal/in-parallel.ts';
-import { commandLine, flag, shown } from '../../io/invocation.ts';
 import { tableWidth, textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
 import type { ProgressState } from '../terminal/progress.ts';
+import { type BisectRequest, MOST_POINTS, MOST_RUNS } from './bisect-request.ts';
 import { loadSubject } from './subject.ts';
-import { trapped } from '../../io/trap.ts';
-import { runUserCode } from '../../loading/user-code.ts';
-import { tryWrite } from '../../io/whole-file.ts';
 
 /** The maximum width of the table if the output is not a terminal, so that it remains readable in one. */
 const WIDEST_TABLE = 160;
@@ -108,7 +108,7 @@ async function countAll(
   };
   const stopping = 'stopping; press Ctrl-C again to stop immediately';
   const jobs = Math.min(request.jobs, runs);
-  return withWorkers(CASES, { jobs, output, progress, stopping }, async (pool, isStopped) => {
+  return withWorkers(CASES, { jobs, source, output, progress, stopping }, async (pool, isStopped) => {
     for (let event = plan.next(); event !== null; event = plan.next()) {
       const aim = { target: violation, sparesTheUnbroken: false };
       const task = { source, aim, cases: continuations(testCase, event, runs) };

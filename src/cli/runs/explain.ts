@@ -3,22 +3,22 @@
  * chooses the violation.
  */
 import { printable } from '../../base/printable.ts';
-import { explain as explainFound } from '../../debug/explain/explain.ts';
+import { subjectName } from '../../campaign/engine/subject-name.ts';
 import type { ExplainResult } from '../../debug/explain/explain-result.ts';
+import { explain as explainFound } from '../../debug/explain/explain.ts';
 import { MOST_SUMMARIZED } from '../../debug/explain/summary.ts';
-import { explainText } from '../../report/runs/explain-text.ts';
-import { hasNews, storyOf } from '../../report/runs/story.ts';
-import { summaryOf } from '../../report/runs/story-summary.ts';
-import { run } from '../../run/run.ts';
-import { findTarget } from '../../run/target.ts';
 import { EXIT, type ExitCode } from '../../io/exit.ts';
 import { commandLine, flag } from '../../io/invocation.ts';
+import { trapped } from '../../io/trap.ts';
+import { runUserCode } from '../../loading/whole-process.ts';
+import { explainText } from '../../report/runs/explain-text.ts';
+import { summaryOf } from '../../report/runs/story-summary.ts';
+import { hasNews, storyOf } from '../../report/runs/story.ts';
+import { run } from '../../run/run.ts';
+import { findTarget } from '../../run/target.ts';
 import { textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
 import { loadSubject, type Subject, type SubjectRequest } from './subject.ts';
-import { subjectName } from '../../campaign/engine/subject-name.ts';
-import { trapped } from '../../io/trap.ts';
-import { runUserCode } from '../../loading/user-code.ts';
 
 export interface ExplainRequest extends SubjectRequest {
   readonly checker: string | undefined;

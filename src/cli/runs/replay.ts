@@ -3,7 +3,15 @@
  * nothing is overridden, the result is compared with the one that the case expects.
  */
 import { printable } from '../../base/printable.ts';
+import { subjectName } from '../../campaign/engine/subject-name.ts';
+import { EXIT, type ExitCode, usageError } from '../../io/exit.ts';
+import { kindOfPath } from '../../io/input-files.ts';
+import { commandLine } from '../../io/invocation.ts';
+import { trapped } from '../../io/trap.ts';
 import { Trace } from '../../kernel/trace.ts';
+import { checkPageFile, writePage } from '../../loading/pages/page-writer.ts';
+import { knownSystems, loadSystem, systemSource } from '../../loading/systems.ts';
+import { runUserCode, WHOLE_PROCESS } from '../../loading/whole-process.ts';
 import { replayTests } from '../../report/machine/replay-tests.ts';
 import { replayText } from '../../report/runs/replay-text.ts';
 import { timeline } from '../../report/runs/timeline.ts';
@@ -13,19 +21,11 @@ import { run } from '../../run/run.ts';
 import { StateAt } from '../../run/state-at.ts';
 import { verify } from '../../run/verify.ts';
 import { programVersion } from '../../run/version.ts';
-import { replayCorpus } from './corpus.ts';
-import { EXIT, type ExitCode, usageError } from '../../io/exit.ts';
-import { checkHistoryFile, historyWriter } from './history-writer.ts';
-import { kindOfPath } from '../../io/input-files.ts';
-import { commandLine } from '../../io/invocation.ts';
 import { lookOf, textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
-import { checkPageFile, writePage } from '../../loading/pages/page-writer.ts';
+import { replayCorpus } from './corpus.ts';
+import { checkHistoryFile, historyWriter } from './history-writer.ts';
 import { type Subject, subjectOf, type SubjectRequest } from './subject.ts';
-import { subjectName } from '../../campaign/engine/subject-name.ts';
-import { knownSystems, loadSystem, systemSource } from '../../loading/systems.ts';
-import { trapped } from '../../io/trap.ts';
-import { runUserCode } from '../../loading/user-code.ts';
 
 export interface ReplayRequest extends SubjectRequest {
   readonly verify: boolean;
@@ -41,7 +41,7 @@ export interface ReplayRequest extends SubjectRequest {
 }
 
 export async function replay(request: ReplayRequest, output: Output): Promise<ExitCode> {
-  const system = await loadSystem(systemSource(request.system));
+  const system = await loadSystem(systemSource(request.system), WHOLE_PROCESS);
   if (request.node !== undefined && request.at === undefined) throw usageError('--node N needs --at EVENT');
   if (request.case !== undefined && request.seed === undefined && kindOfPath(request.case) === 'folder') {
     refuseBesideFolder(request);

@@ -5,21 +5,21 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, extname } from 'node:path';
 import type { PlayedCluster, ScenarioResult } from '../../debug/scenario/result.ts';
 import { playScenario } from '../../debug/scenario/scenario.ts';
+import { EXIT, type ExitCode, reasonOf, usageError } from '../../io/exit.ts';
+import { commandLine, flag, shown } from '../../io/invocation.ts';
+import { trapped } from '../../io/trap.ts';
 import { Trace } from '../../kernel/trace.ts';
+import { saveCase } from '../../loading/case-files.ts';
+import { builtInNames, loadBuiltIn, loadScenario } from '../../loading/scenario-files.ts';
+import { runUserCode } from '../../loading/whole-process.ts';
 import { scenarioTests } from '../../report/machine/scenario-tests.ts';
 import { scenarioListText, scenarioText } from '../../report/runs/scenario-text.ts';
 import { timeline } from '../../report/runs/timeline.ts';
 import { run } from '../../run/run.ts';
 import { raftSystem } from '../../systems/raft/system.ts';
-import { saveCase } from '../../loading/case-files.ts';
-import { EXIT, type ExitCode, reasonOf, usageError } from '../../io/exit.ts';
-import { commandLine, flag, shown } from '../../io/invocation.ts';
-import { lookOf, textWidth } from '../terminal/look.ts';
 import { checkMutant, DEFAULT_OUT } from '../options/options.ts';
+import { lookOf, textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
-import { builtInNames, loadBuiltIn, loadScenario } from '../../loading/scenario-files.ts';
-import { trapped } from '../../io/trap.ts';
-import { runUserCode } from '../../loading/user-code.ts';
 
 export interface ScenarioRequest {
   /** Names of built-in scenarios, and paths of files. */

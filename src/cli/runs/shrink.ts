@@ -5,32 +5,32 @@
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { printable } from '../../base/printable.ts';
-import { NOTHING_TO_SHRINK, type ShrinkResult } from '../../debug/shrink/shrink-result.ts';
-import type { Advice } from '../../report/terminal/advice.ts';
-import { scenarioSource } from '../../report/source/scenario-source.ts';
-import { shrinkText } from '../../report/runs/shrink-text.ts';
-import { formatCase } from '../../run/cases/case.ts';
-import type { Case } from '../../run/cases/case-type.ts';
-import { findTarget, type ViolatingRun } from '../../run/target.ts';
-import type { System } from '../../system-interface/system.ts';
-import { caseFileName, shrunkName } from '../../loading/case-files.ts';
+import { shrunkResult } from '../../campaign/engine/shrunk-result.ts';
+import { programFileOf, subjectName } from '../../campaign/engine/subject-name.ts';
 import { CASES } from '../../campaign/workers/case-trials.ts';
+import { type Shrinking, shrinkingOf } from '../../campaign/workers/shrink-on-pool.ts';
+import { NOTHING_TO_SHRINK, type ShrinkResult } from '../../debug/shrink/shrink-result.ts';
 import { EXIT, type ExitCode, usageError } from '../../io/exit.ts';
-import { withWorkers } from '../terminal/in-parallel.ts';
 import { kindOfPath } from '../../io/input-files.ts';
 import { commandLine, flag, shown } from '../../io/invocation.ts';
-import { textWidth } from '../terminal/look.ts';
+import { trapped } from '../../io/trap.ts';
+import { tryWrite } from '../../io/whole-file.ts';
+import { caseFileName, shrunkName } from '../../loading/case-files.ts';
+import { runUserCode } from '../../loading/whole-process.ts';
+import { shrinkText } from '../../report/runs/shrink-text.ts';
+import { scenarioSource } from '../../report/source/scenario-source.ts';
+import type { Advice } from '../../report/terminal/advice.ts';
+import type { Case } from '../../run/cases/case-type.ts';
+import { formatCase } from '../../run/cases/case.ts';
+import { findTarget, type ViolatingRun } from '../../run/target.ts';
+import type { System } from '../../system-interface/system.ts';
 import { DEFAULT_OUT } from '../options/options.ts';
+import { withWorkers } from '../terminal/in-parallel.ts';
+import { textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
 import type { ProgressState } from '../terminal/progress.ts';
 import type { ShrinkRequest } from './shrink-request.ts';
-import { type Shrinking, shrinkingOf } from '../../campaign/workers/shrink-on-pool.ts';
-import { shrunkResult } from '../../campaign/engine/shrunk-result.ts';
 import { loadSubject } from './subject.ts';
-import { programFileOf, subjectName } from '../../campaign/engine/subject-name.ts';
-import { trapped } from '../../io/trap.ts';
-import { runUserCode } from '../../loading/user-code.ts';
-import { tryWrite } from '../../io/whole-file.ts';
 
 /** The files that were written. */
 interface Files {
@@ -116,7 +116,7 @@ async function drive(shrinking: Shrinking, { jobs, seconds }: ShrinkRequest, out
   const endMs = performance.now() + 1000 * (seconds ?? Infinity);
   const progress = (): ProgressState => shrinking.progress();
   const stopping = 'stopping with the smallest case found so far; press Ctrl-C again to stop immediately';
-  return withWorkers(CASES, { jobs, output, progress, stopping }, async (pool, isStopped) => {
+  return withWorkers(CASES, { jobs, source: shrinking.source, output, progress, stopping }, async (pool, isStopped) => {
     await shrinking.run(pool, () => isStopped() || performance.now() >= endMs);
     return isStopped();
   });

@@ -3,18 +3,19 @@
  * that the command line requests.
  */
 import { printable } from '../../base/printable.ts';
+import { subjectName } from '../../campaign/engine/subject-name.ts';
+import { usageError } from '../../io/exit.ts';
+import { kindOfPath } from '../../io/input-files.ts';
+import { commandLine, flag, shown } from '../../io/invocation.ts';
+import { readCase } from '../../loading/case-files.ts';
+import { checkValues, readValues } from '../../loading/fixed-values.ts';
+import { knownSystems, loadSystem, systemSource } from '../../loading/systems.ts';
+import { valueWords } from '../../loading/value-texts.ts';
+import { WHOLE_PROCESS } from '../../loading/whole-process.ts';
 import type { Case, StopAt } from '../../run/cases/case-type.ts';
 import { drawCase } from '../../run/plans/swarm.ts';
 import type { System } from '../../system-interface/system.ts';
-import { readCase } from '../../loading/case-files.ts';
-import { usageError } from '../../io/exit.ts';
-import { checkValues, readValues } from '../../loading/fixed-values.ts';
-import { kindOfPath } from '../../io/input-files.ts';
-import { commandLine, flag, shown } from '../../io/invocation.ts';
 import { checkChecker, checkMutant, DEFAULT_STOP_AT, profileOf, swarmOptions } from '../options/options.ts';
-import { subjectName } from '../../campaign/engine/subject-name.ts';
-import { knownSystems, loadSystem, systemSource } from '../../loading/systems.ts';
-import { valueWords } from '../../loading/value-texts.ts';
 
 /** The options that select and change the run. */
 export interface SubjectRequest {
@@ -61,7 +62,7 @@ export function subjectOf(request: SubjectRequest, loaded: System, command: stri
  */
 export async function loadSubject(request: SubjectRequest & { readonly checker: string | undefined }, command: string) {
   const source = systemSource(request.system);
-  const loaded = await loadSystem(source);
+  const loaded = await loadSystem(source, WHOLE_PROCESS);
   const subject = subjectOf(request, loaded, command);
   const { system } = subject;
   checkChecker(system, request.checker);

@@ -2,15 +2,18 @@
  * Runs work on a pool of threads while the user sees its progress and can interrupt it.
  */
 import { BatchSize } from '../../campaign/workers/batch-size.ts';
+import { WorkerPool } from '../../campaign/workers/pool.ts';
+import type { Pool, TaskKind } from '../../campaign/workers/task.ts';
+import type { SystemSource } from '../../loading/systems.ts';
 import { handleInterrupt } from './interrupt.ts';
 import type { Output } from './output.ts';
-import { WorkerPool } from '../../campaign/workers/pool.ts';
 import { type ProgressState, showProgress } from './progress.ts';
-import type { Pool, TaskKind } from '../../campaign/workers/task.ts';
 
 interface Setup {
   /** The number of threads. */
   readonly jobs: number;
+  /** The system of all tasks. Null: only built-in systems. */
+  readonly source: SystemSource | null;
   readonly output: Output;
   readonly progress: () => ProgressState;
   /** The message after Ctrl-C. Running tasks may then take two more seconds. */
@@ -23,8 +26,8 @@ export async function withWorkers<Task, Result, Value>(
   setup: Setup,
   work: (pool: WorkerPool<Task, Result>, isStopped: () => boolean) => Promise<Value>,
 ): Promise<Value> {
-  const { jobs, output, progress, stopping } = setup;
-  const pool = new WorkerPool(kind, jobs, output.warn);
+  const { jobs, source, output, progress, stopping } = setup;
+  const pool = new WorkerPool(kind, { jobs, source, warn: output.warn });
   let isStopped = false;
   const ignoreInterrupt = handleInterrupt(() => {
     isStopped = true;

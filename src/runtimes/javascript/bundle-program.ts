@@ -4,7 +4,9 @@ import { readFile } from 'node:fs/promises';
 import { builtinModules, createRequire, SourceMap, type SourceMapPayload } from 'node:module';
 import { basename, dirname, extname, relative, resolve } from 'node:path';
 import type { BuildFailure, BuildOptions, Loader, Message, Metafile, Plugin } from 'esbuild';
+import { withBundler } from '../../io/bundler.ts';
 import { ProgramLoadError } from '../program.ts';
+import type * as Esbuild from 'esbuild';
 
 export interface Bundle {
   /** A function of the runtime's `require`. */
@@ -47,14 +49,14 @@ const STRICT = /^(?:\s|\/\/.*|\/\*[^]*?\*\/)*(['"])use strict\1/;
 /** `require` of a module is replaced by that of the bundle, so that the files that it names are included. */
 const OWN_REQUIRE = /\b(?:const|let|var)\s+require\s*=\s*(?:\w+\.)?createRequire\(\s*import\.meta\.url\s*\);?/;
 
-/** The bundler is one process. To stop it would leave the other programs waiting for ever. */
-let running = 0;
-
 export async function bundleProgram(file: string): Promise<Bundle> {
   const entry = resolve(file);
   if (!existsSync(entry)) throw new ProgramLoadError(`${file}: there is no such file`);
+  return withBundler(async (esbuild) => bundleWith(esbuild, entry));
+}
+
+async function bundleWith(esbuild: typeof Esbuild, entry: string): Promise<Bundle> {
   const used = new Set<string>();
-  const esbuild = await import('esbuild');
   const options = {
     bundle: true,
     write: false,
@@ -90,7 +92,6 @@ export async function bundleProgram(file: string): Promise<Bundle> {
       exportNames: new Map(Array.from(used, (name) => [name, namesIn(name)])),
     };
   };
-  running++;
   try {
     // Only the second format allows `await` at the top level, and only the first allows everything that modules forbid.
     return await build(false).catch(async (first: unknown) =>
@@ -101,9 +102,6 @@ export async function bundleProgram(file: string): Promise<Bundle> {
   } catch (error) {
     if (!isBuildFailure(error)) throw error;
     throw new ProgramLoadError(`it can't be loaded:\n${error.errors.slice(0, MOST_ERRORS).map(shown).join('\n')}`);
-  } finally {
-    running--;
-    if (running === 0) await esbuild.stop();
   }
 }
 

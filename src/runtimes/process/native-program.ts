@@ -5,11 +5,11 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { accessSync, closeSync, constants, openSync, readFileSync, readSync, rmSync, writeSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { type Machine, type Process, type Program, ProgramError, ProgramLoadError } from '../program.ts';
+import { untrapped } from '../../io/trap.ts';
 import type { Micros } from '../../protocol.ts';
-import { endGroup } from './watchdog.ts';
-import { runOutside } from './subprocess.ts';
+import { type Machine, type Process, type Program, ProgramError, ProgramLoadError } from '../program.ts';
 import { folderOf } from './process-folder.ts';
+import { endGroup } from './watchdog.ts';
 
 const POLL_US: Micros = 1000;
 const PIPES = ['.in', '.out', '.err'] as const;
@@ -28,7 +28,7 @@ export function nativeProgram(file: string): Program {
       "the file can't be executed; make it executable with chmod +x, or give a .js or .wasm file",
     );
   }
-  return { start: (machine) => runOutside(() => new NativeProcess(resolve(file), machine)) };
+  return { start: (machine) => untrapped(() => new NativeProcess(resolve(file), machine)) };
 }
 
 class NativeProcess implements Process {

@@ -1,6 +1,6 @@
 /**
- * A process that this one asks and waits for, without promises, because a run is synchronous. `watchdog.ts` watches over
- * it in a thread of its own.
+ * A process that this one asks and waits for, without promises, because a run is synchronous. `watchdog.ts` watches
+ * over it in a thread of its own.
  */
 import { execFileSync } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, rmSync } from 'node:fs';
@@ -8,29 +8,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { packagePath } from '../../io/package-files.ts';
+import { untrapped } from '../../io/trap.ts';
 import { LibraryFailure, LibraryOverrun } from '../binary-interface/channel.ts';
 import { firstLines } from '../binary-interface/first-lines.ts';
-import { endGroup, type Ending, type WatchdogData, SHARED } from './watchdog.ts';
+import { endGroup, type Ending, SHARED, type WatchdogData } from './watchdog.ts';
 
 const WATCHDOG = packagePath('dist/runtimes/process/watchdog.js');
 
 /**
- * During a run, functions such as `process.nextTick` may be replaced by ones that throw. `outside` runs code without
- * that. The default changes nothing.
+ * Starts a process, also during a run. It ends with this process at the latest, or earlier when `ended` is aborted.
  */
-let outside = <T>(body: () => T): T => body();
-
-export function setOutside(run: typeof outside): void {
-  outside = run;
-}
-
-/** Runs code that uses the real machine. */
-export function runOutside<T>(body: () => T): T {
-  return outside(body);
-}
-
-export function startSubprocess(command: readonly string[]): Subprocess {
-  return outside(() => new Subprocess(command));
+export function startSubprocess(command: readonly string[], ended?: AbortSignal): Subprocess {
+  return untrapped(() => new Subprocess(command, ended));
 }
 
 /** How long to wait for the reason after a process has closed its pipes. */
@@ -44,9 +33,11 @@ class Subprocess {
   readonly output: number;
   private readonly shared = new Int32Array(new SharedArrayBuffer(4 * Object.keys(SHARED).length));
   private readonly endings = new MessageChannel();
+  private readonly ended: AbortSignal | undefined;
   private isOver = false;
 
-  constructor(command: readonly string[]) {
+  constructor(command: readonly string[], ended: AbortSignal | undefined) {
+    this.ended = ended;
     const folder = mkdtempSync(join(tmpdir(), 'whitewater-'));
     try {
       const pipes = [join(folder, 'in'), join(folder, 'out')] as const;
@@ -60,6 +51,8 @@ class Subprocess {
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }
+    process.once('exit', this.end);
+    ended?.addEventListener('abort', this.end);
   }
 
   /**
@@ -96,13 +89,15 @@ class Subprocess {
   }
 
   /** Ends the process if it is still running. */
-  end(): void {
+  readonly end = (): void => {
     if (this.isOver) return;
     this.isOver = true;
+    process.off('exit', this.end);
+    this.ended?.removeEventListener('abort', this.end);
     closeSync(this.input);
     closeSync(this.output);
     if (Atomics.load(this.shared, SHARED.ended) === 0) endGroup(Atomics.load(this.shared, SHARED.pid));
-  }
+  };
 }
 
 const CLOSED: Ending = { reason: 'has closed its output', isOverrun: false, errors: '' };

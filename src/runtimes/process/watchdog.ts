@@ -87,7 +87,7 @@ export function endGroup(pid: number | undefined): void {
   }
 }
 
-/** Only Linux tells it in a file. Elsewhere, there is no limit. */
+/** Only Linux reports the memory in a file. Elsewhere, there is no limit. */
 function memoryMb(pid: number | undefined): number {
   try {
     const pages = readFileSync(`/proc/${pid ?? 0}/statm`, 'utf8').split(' ')[1];

@@ -21,13 +21,13 @@ interface Running {
 export class IsolatedLibrary implements Channel {
   life = 0;
   private readonly file: string;
+  private readonly ended: AbortSignal | undefined;
   private running: Running | null = null;
 
-  constructor(file: string) {
+  /** The process ends when `ended` is aborted. */
+  constructor(file: string, ended?: AbortSignal) {
     this.file = file;
-    process.once('exit', () => {
-      this.running?.process.end();
-    });
+    this.ended = ended;
   }
 
   call(request: Uint8Array, length: number): Answered {
@@ -45,7 +45,7 @@ export class IsolatedLibrary implements Channel {
   }
 
   private start(): Running {
-    const server = startSubprocess([...SHELL, process.execPath, SERVER, this.file]);
+    const server = startSubprocess([...SHELL, process.execPath, SERVER, this.file], this.ended);
     const frames = new Frames(server.output, server.input);
     const greeting = server.ask(() => frames.receive());
     const problem = greeting.bytes.toString('utf8', 0, greeting.length);

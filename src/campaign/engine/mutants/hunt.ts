@@ -3,15 +3,16 @@
  */
 import { join } from 'node:path';
 import { printable } from '../../../base/printable.ts';
-import type { System } from '../../../system-interface/system.ts';
-import { runSeed, SEEDS, type SystemSource } from '../../workers/batch.ts';
-import { CliError, failure, reasonOf } from '../../../io/exit.ts';
 import { withWorkers } from '../../../cli/terminal/in-parallel.ts';
 import type { Output } from '../../../cli/terminal/output.ts';
 import { type ProgressState, spanText } from '../../../cli/terminal/progress.ts';
-import { search, seedSpec } from './search.ts';
-import { keyOf, openSearchLog, type SearchEnd, type SearchLog, type SearchTask } from './search-log.ts';
+import { CliError, failure, reasonOf } from '../../../io/exit.ts';
 import { trapped } from '../../../io/trap.ts';
+import type { SystemSource } from '../../../loading/systems.ts';
+import type { System } from '../../../system-interface/system.ts';
+import { runSeed, SEEDS } from '../../workers/batch.ts';
+import { keyOf, openSearchLog, type SearchEnd, type SearchLog, type SearchTask } from './search-log.ts';
+import { search, seedSpec } from './search.ts';
 
 export interface HuntRequest {
   readonly out: string;
@@ -51,7 +52,7 @@ export async function hunt(
   };
   const jobs = Math.min(request.jobs, waiting.length);
   const stopping = 'stopping; press Ctrl-C again to stop immediately';
-  await withWorkers(SEEDS, { jobs, output, progress, stopping }, async (pool, isStopped) => {
+  await withWorkers(SEEDS, { jobs, source, output, progress, stopping }, async (pool, isStopped) => {
     const huntOn = async (): Promise<void> => {
       for (let task = waiting.shift(); task !== undefined && !isStopped(); task = waiting.shift()) {
         const end = await search(task, source, pool, isStopped, output.warn);

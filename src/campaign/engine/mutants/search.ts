@@ -3,12 +3,13 @@
  * result does not depend on the number of parallel searches.
  */
 import { printable } from '../../../base/printable.ts';
-import type { SeedResult } from '../../results/fold.ts';
-import type { Violation } from '../../../facts/checker.ts';
-import { firstOf, type Kill } from '../../../run/kills.ts';
-import { meets, type SeedPool, type SeedSpec, type SystemSource } from '../../workers/batch.ts';
-import { BatchSize } from '../../workers/batch-size.ts';
 import { swarmOptions } from '../../../cli/options/options.ts';
+import type { Violation } from '../../../facts/checker.ts';
+import type { SystemSource } from '../../../loading/systems.ts';
+import { firstOf, type Kill } from '../../../run/kills.ts';
+import type { SeedResult } from '../../results/fold.ts';
+import { BatchSize } from '../../workers/batch-size.ts';
+import { meets, type SeedPool, type SeedSpec } from '../../workers/batch.ts';
 import type { SearchEnd, SearchTask } from './search-log.ts';
 
 export function seedSpec(task: SearchTask, source: SystemSource): SeedSpec {

@@ -2,20 +2,20 @@
  * A library behind a program that reads events and writes answers, one line of JSON each (`--system "pipe:COMMAND"`).
  * This is the slowest way, and works for every language.
  */
-import type { z } from 'zod';
+import { z } from 'zod';
 import type { NodeId } from '../../../protocol.ts';
-import type { LibraryHost, LibraryMembers, LibraryNode, LibrarySnapshot, LibraryStatus } from '../library.ts';
-import { ContractError } from '../host/proposals.ts';
-import { raftLibrary } from '../system.ts';
-import type { System } from '../../../system-interface/system.ts';
 import { firstCall, LibraryFailure, located } from '../../../runtimes/binary-interface/channel.ts';
 import { Lines } from '../../../runtimes/process/lines.ts';
-import { answerSchema, descriptionSchema, type PipedRequest, stoppedSchema } from './piped-schema.ts';
 import { startSubprocess, type Subprocess } from '../../../runtimes/process/subprocess.ts';
+import type { System } from '../../../system-interface/system.ts';
+import { ContractError } from '../host/proposals.ts';
+import type { LibraryHost, LibraryMembers, LibraryNode, LibrarySnapshot, LibraryStatus } from '../library.ts';
+import { raftLibrary } from '../system.ts';
+import { answerSchema, descriptionSchema, type PipedRequest, stoppedSchema } from './piped-schema.ts';
 
-/** Throws a `LoadFailure` if the program does not describe itself. */
-export function pipedLibrary(command: string): System {
-  const program = new Program(command);
+/** Throws a `LoadFailure` if the program does not describe itself. Its process ends when `ended` is aborted. */
+export function pipedLibrary(command: string, ended?: AbortSignal): System {
+  const program = new Program(command, ended);
   const answer = firstCall(() => program.ask(descriptionSchema, { event: 'describe' }));
   program.name = answer.name;
   const {
@@ -40,13 +40,12 @@ class Program {
   /** The name of the library, for messages. */
   name = '';
   private readonly command: string;
+  private readonly ended: AbortSignal | undefined;
   private running: { readonly process: Subprocess; readonly lines: Lines } | null = null;
 
-  constructor(command: string) {
+  constructor(command: string, ended: AbortSignal | undefined) {
     this.command = command;
-    process.once('exit', () => {
-      this.running?.process.end();
-    });
+    this.ended = ended;
   }
 
   ask<Schema extends z.ZodType>(schema: Schema, question: object): z.output<Schema> {
@@ -69,7 +68,7 @@ class Program {
   }
 
   private start(): { readonly process: Subprocess; readonly lines: Lines } {
-    const child = startSubprocess(['sh', '-c', `exec ${this.command}`]);
+    const child = startSubprocess(['sh', '-c', `exec ${this.command}`], this.ended);
     return { process: child, lines: new Lines(child.output, child.input) };
   }
 }
