@@ -214,7 +214,7 @@ export function violationOf(error: unknown, { acting, moment }: Simulator): Viol
     source:
       error instanceof Error && 'source' in error
         ? String(error.source)
-        : 'src/protocol.ts: a node answers every event with effects',
+        : 'docs/reference/api/systems.md: a node answers every event with effects',
     node: acting,
     event: moment.event,
     timeUs: moment.nowUs,

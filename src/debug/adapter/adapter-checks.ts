@@ -69,7 +69,7 @@ const CHECKS: readonly Check[] = [
   },
   {
     name: 'it keeps to the interface',
-    advice: 'The message names the rule. src/systems/library/library.ts describes every call.',
+    advice: 'The message names the rule. docs/reference/api/libraries.md describes every call.',
     find: violating('default', ({ signature }) => signature.includes(ContractError.name)),
   },
   {

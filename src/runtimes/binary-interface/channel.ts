@@ -18,7 +18,7 @@ export interface Answered {
  */
 export class LibraryFailure extends Error {
   override readonly name = 'LibraryFailure';
-  readonly source = 'src/systems/library/library.ts: a library handles every event';
+  readonly source = 'docs/reference/api/libraries.md: a library handles every event';
 }
 
 /** The library has not returned in time, or has used too much memory. */

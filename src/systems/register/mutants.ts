@@ -40,7 +40,7 @@ export const registerMutants: readonly Mutant<Register>[] = [
     difficulty: 'medium',
     explanation:
       'After a restart the primary no longer knows which values it has written, and writes a repeated one again.',
-    source: 'src/systems/register/node.ts: each value is written once',
+    source: 'each value is written once',
     protocol: forgetsValues,
   },
 ];

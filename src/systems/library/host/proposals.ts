@@ -59,5 +59,5 @@ function jsonOf(text: string): unknown {
 /** The library, or its adapter, does not keep to the interface. */
 export class ContractError extends Error {
   override readonly name = 'ContractError';
-  readonly source = 'src/systems/library/library.ts: the interface of a library';
+  readonly source = 'docs/reference/api/libraries.md: the interface of a library';
 }
