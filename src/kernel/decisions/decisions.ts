@@ -16,7 +16,7 @@ import { syncTime } from './sync-time.ts';
 import { timeout } from './timeout.ts';
 import { tornRecord } from './torn-record.ts';
 
-const namedValues: readonly NamedValue[] = [
+export const namedValues: readonly NamedValue[] = [
   ...fateValues,
   syncTime,
   survivingRecords,
