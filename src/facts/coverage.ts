@@ -2,7 +2,7 @@
  * The situations that a cluster gets into, as guidance for campaigns: the role of each member, how its log and its
  * configuration compare with the most advanced ones, and whether one, some or most members are in that state. IDs,
  * terms and indexes are left out, so that renamed nodes and longer logs are no new situations. So is a node that is
- * merely behind, because one always is. docs/guides/guidance.md shows how this abstraction was chosen.
+ * merely behind, because one always is. docs/guides/guidance.md describes this abstraction.
  */
 import { present } from '../base/assert.ts';
 import { hashWords } from '../base/digest.ts';

@@ -99,7 +99,7 @@ describe.runIf(isPosix).concurrent('the recipe for', () => {
     expect(merged.campaign.digest).toBe(whole.campaign.digest);
   });
 
-  test('Kubernetes runs the shard of each index, goes on after a restart, and leaves what merges to the whole', async () => {
+  test('Kubernetes runs each shard, resumes after a restart, and leaves parts that merge to the whole', async () => {
     const { spec } = job.parse(recipes[1]);
     const { path, sh } = workplace();
     mkdirSync(join(path, 'results'));

@@ -77,7 +77,7 @@ function clone(): string {
   return place;
 }
 
-describe.each(['README.md', 'docs/guides/own-protocol.md', 'docs/guides/maelstrom.md'])(
+describe.each(['README.md', 'docs/guides/own-protocol.md', 'docs/guides/maelstrom.md', 'docs/guides/shrinking.md'])(
   'the examples in %s',
   (page) => {
     const place = clone();

@@ -12,7 +12,7 @@ export class Covered {
 
   /**
    * The `Watcher` for the run. As a field, it would keep the whole run in memory after its end
-   * (`docs/evidence/speed.md`).
+   * (`docs/internals/fast-code.md`).
    */
   get watch(): (moment: Moment, inspection: Inspection) => Observer {
     return (moment, inspection) => {
