@@ -7,7 +7,7 @@ import { at } from '../base/assert.ts';
 import { type ExperimentWorld, uniform } from './experiment-world.ts';
 import type { FailoverSample, FailoverTrial } from './failover.ts';
 import { FIGURE_16, type PaperRow } from './paper.ts';
-import { ascending, cumulative, deviationOf, meanOf, percentile } from './statistics.ts';
+import { ascending, cumulative, deviationOf, meanOf, percentile } from '../base/statistics.ts';
 import { type Experiment, samplesOf } from './trial.ts';
 import { ranksBelow, rankOf } from './two-samples.ts';
 

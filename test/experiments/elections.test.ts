@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { electionTimeouts } from '../../src/experiments/election-timeouts.ts';
 import { failover, type FailoverTrial } from '../../src/experiments/failover.ts';
 import { FIGURE_16 } from '../../src/experiments/paper.ts';
-import { distributionOf, meanOf } from '../../src/experiments/statistics.ts';
+import { distributionOf, meanOf } from '../../src/base/statistics.ts';
 import { runTrial } from '../../src/experiments/trial.ts';
 import { trials, WORLD } from '../support/election-trials.ts';
 

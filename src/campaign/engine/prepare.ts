@@ -11,7 +11,7 @@ import { shown } from '../../io/invocation.ts';
 import { trapped } from '../../io/trap.ts';
 import { knownSystems, loadSystem, systemSource, type SystemSource } from '../../loading/systems.ts';
 import { runUserCode, WHOLE_PROCESS } from '../../loading/whole-process.ts';
-import { whyUnreachable } from '../../run/unreachable.ts';
+import { whyUnreachable } from '../mutants/unreachable.ts';
 import { programVersion } from '../../run/version.ts';
 import { findVariant } from '../../system-interface/variants.ts';
 import type { StoredSettings } from '../store/settings.ts';

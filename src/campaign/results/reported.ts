@@ -5,7 +5,7 @@
  */
 import type { Violation } from '../../facts/checker.ts';
 import type { StopAt } from '../../run/cases/case-type.ts';
-import { reaches } from '../../run/kills.ts';
+import { reaches } from '../mutants/kills.ts';
 import { meant } from '../../run/target.ts';
 
 /**

@@ -10,7 +10,7 @@ import { CASES } from '../../campaign/workers/case-trials.ts';
 import { BisectPlan } from '../../debug/bisect/bisect-plan.ts';
 import type { BisectPoint, BisectResult } from '../../debug/bisect/bisect-result.ts';
 import { continuations } from '../../debug/bisect/continuations.ts';
-import { probabilityOf, type Tally, wilson } from '../../debug/bisect/interval.ts';
+import { probabilityOf, type Tally, wilson } from '../../debug/bisect/tally.ts';
 import { inevitableFrom, jumpOf } from '../../debug/bisect/rise.ts';
 import type { Violation } from '../../facts/checker.ts';
 import { EXIT, type ExitCode, usageError } from '../../io/exit.ts';

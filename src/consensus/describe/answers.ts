@@ -2,7 +2,7 @@
 import { unreachable } from '../../base/assert.ts';
 import type { Answer } from '../../protocol.ts';
 import type { Outcome, Result } from '../log/command.ts';
-import { inWords } from './narrate-words.ts';
+import { inWords } from './commands.ts';
 
 export function describeAnswer(request: number, answer: Answer<Result>): string {
   switch (answer.type) {

@@ -1,6 +1,6 @@
 /** The event at which a violation became inevitable, as plain JSON. `bisect --json` prints it. */
 import type { Violation } from '../../facts/checker.ts';
-import type { Interval, Tally } from './interval.ts';
+import type { Interval, Tally } from './tally.ts';
 
 /** `low` and `high` are the limits of the 95 % confidence interval of `probability`. */
 export interface BisectPoint extends Tally, Interval {

@@ -2,7 +2,7 @@
  * Finds the event at which the probability of a violation jumps, and the event from which the violation is
  * inevitable. Works only on counts and runs nothing.
  */
-import { hasRisen, probabilityOf, type Tally } from './interval.ts';
+import { hasRisen, probabilityOf, type Tally } from './tally.ts';
 
 /**
  * A rise of the probability between two measured events. If they are adjacent, `until` is the event that

@@ -3,7 +3,7 @@
  * the request that was refused.
  */
 import type { Answer, NodeId } from '../../protocol.ts';
-import { describeCommand } from '../../consensus/describe/narrate-words.ts';
+import { describeCommand } from '../../consensus/describe/commands.ts';
 import type { Request, Result } from '../../consensus/log/command.ts';
 import { type Proposal, proposalAnswered } from './proposal.ts';
 

@@ -1,7 +1,7 @@
 /**
  * The result of an experiment as text, tables and charts. The terminal, the page and the files all show this.
  */
-import type { Distribution } from '../../experiments/statistics.ts';
+import type { Distribution } from '../../base/statistics.ts';
 import { type Plot, plotOf, type Tone } from '../html/parts.ts';
 import type { Column } from '../terminal/table.ts';
 

@@ -1,6 +1,6 @@
 /** Describes what the nodes of a library do, in the words of Raft where they are the same. */
 import { describeAnswer, describeResult } from '../../consensus/describe/answers.ts';
-import { describeCommand } from '../../consensus/describe/narrate-words.ts';
+import { describeCommand } from '../../consensus/describe/commands.ts';
 import { describeHardState, describeSnapshot } from '../../consensus/describe/words.ts';
 import type { Effect, NodeEvent } from '../../protocol.ts';
 import type { Narrator } from '../../system-interface/system.ts';

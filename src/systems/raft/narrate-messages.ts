@@ -4,7 +4,7 @@
  */
 import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../protocol.ts';
-import { describeCommand, describePieces } from '../../consensus/describe/narrate-words.ts';
+import { describeCommand, describePieces } from '../../consensus/describe/commands.ts';
 import type { Entry } from '../../consensus/log/entry.ts';
 import type {
   AppendEntries,

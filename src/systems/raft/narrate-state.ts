@@ -3,7 +3,7 @@
  */
 import { describeConfiguration, describeMembership, describeSnapshot } from '../../consensus/describe/words.ts';
 import { listOf } from '../../system-interface/words.ts';
-import { describePieces } from '../../consensus/describe/narrate-words.ts';
+import { describePieces } from '../../consensus/describe/commands.ts';
 import type { PendingRead, Progress, RaftState } from './node/state.ts';
 
 export function describeState(state: RaftState): readonly string[] {

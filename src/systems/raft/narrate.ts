@@ -4,7 +4,7 @@
  */
 import { unreachable } from '../../base/assert.ts';
 import { describeAnswer, describeResult } from '../../consensus/describe/answers.ts';
-import { describeCommand, describeEntry } from '../../consensus/describe/narrate-words.ts';
+import { describeCommand, describeEntry } from '../../consensus/describe/commands.ts';
 import { describeHardState, describeSnapshot } from '../../consensus/describe/words.ts';
 import type { Effect, NodeEvent } from '../../protocol.ts';
 import type { Narrator } from '../../system-interface/system.ts';

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { BisectPoint, BisectResult } from '../../../src/debug/bisect/bisect-result.ts';
-import { wilson } from '../../../src/debug/bisect/interval.ts';
+import { wilson } from '../../../src/debug/bisect/tally.ts';
 import { bisectPlot } from '../../../src/report/bisect/bisect-plot.ts';
 import { bisectSvg } from '../../../src/report/bisect/bisect-svg.ts';
 import { bisectText } from '../../../src/report/bisect/bisect-text.ts';

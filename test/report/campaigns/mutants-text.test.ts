@@ -10,7 +10,7 @@ import {
 import { mutantsMarkdown } from '../../../src/report/campaigns/mutants-markdown.ts';
 import { compact, mutantsText } from '../../../src/report/campaigns/mutants-text.ts';
 import { PLAIN } from '../../../src/report/terminal/paint.ts';
-import { figuresOf, type Kill, type Trial } from '../../../src/run/kills.ts';
+import { figuresOf, type Kill, type Trial } from '../../../src/campaign/mutants/kills.ts';
 
 const kill = (seeds: number, by: string): Kill => ({ seeds, events: 1000 * seeds, seed: seeds, by });
 const trial = (rule: Kill | null, outcome: Kill | null): Trial => ({ rule, outcome, client: null });

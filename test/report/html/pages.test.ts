@@ -12,7 +12,7 @@ import { corpusPage } from '../../../src/report/html/corpus-page.ts';
 import { mutantsPage } from '../../../src/report/html/mutants-page.ts';
 import { hrefOf } from '../../../src/report/html/parts.ts';
 import type { Case } from '../../../src/run/cases/case-type.ts';
-import { figuresOf } from '../../../src/run/kills.ts';
+import { figuresOf } from '../../../src/campaign/mutants/kills.ts';
 import { drawCase } from '../../../src/run/plans/swarm.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { HOSTILE, hostile, record } from '../../support/campaign-record.ts';

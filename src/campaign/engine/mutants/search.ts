@@ -6,7 +6,7 @@ import { printable } from '../../../base/printable.ts';
 import { swarmOptions } from '../../../cli/options/options.ts';
 import type { Violation } from '../../../facts/checker.ts';
 import type { SystemSource } from '../../../loading/systems.ts';
-import { firstOf, type Kill } from '../../../run/kills.ts';
+import { firstOf, type Kill } from '../../mutants/kills.ts';
 import type { SeedResult } from '../../results/fold.ts';
 import { BatchSize } from '../../workers/batch-size.ts';
 import { meets, type SeedPool, type SeedSpec } from '../../workers/batch.ts';

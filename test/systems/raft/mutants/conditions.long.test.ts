@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { present } from '../../../../src/base/assert.ts';
 import type { Plan } from '../../../../src/kernel/plan.ts';
-import { reaches } from '../../../../src/run/kills.ts';
+import { reaches } from '../../../../src/campaign/mutants/kills.ts';
 import { findProfile } from '../../../../src/run/plans/profile.ts';
 import { run } from '../../../../src/run/run.ts';
 import { drawCase } from '../../../../src/run/plans/swarm.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { reaches } from '../../../../src/run/kills.ts';
+import { reaches } from '../../../../src/campaign/mutants/kills.ts';
 import { run } from '../../../../src/run/run.ts';
 import { drawCase } from '../../../../src/run/plans/swarm.ts';
-import { whyUnreachable } from '../../../../src/run/unreachable.ts';
+import { whyUnreachable } from '../../../../src/campaign/mutants/unreachable.ts';
 import { consensusProfiles } from '../../../../src/consensus/plans/profiles.ts';
 import { raftSystem } from '../../../../src/systems/raft/system.ts';
 

@@ -2,8 +2,8 @@
  * Decides whether the runs of a profile can show a mutant at all. If they cannot, a search that fails says
  * nothing about the checkers.
  */
-import type { Needs, Profile } from '../system-interface/system.ts';
-import { enumerated } from '../system-interface/words.ts';
+import type { Needs, Profile } from '../../system-interface/system.ts';
+import { enumerated } from '../../system-interface/words.ts';
 
 /**
  * Returns why no run of this profile, with this number of nodes, can meet these needs. Returns null if some

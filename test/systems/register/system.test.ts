@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import type { Violation } from '../../src/facts/checker.ts';
-import type { Observer } from '../../src/kernel/observer.ts';
-import { run } from '../../src/run/run.ts';
-import { inspectRegister } from '../../src/systems/register/inspect.ts';
-import { registerProtocol } from '../../src/systems/register/node.ts';
-import { registerSystem } from '../../src/systems/register/system.ts';
-import { registerCase, registerSeed } from '../support/register.ts';
+import type { Violation } from '../../../src/facts/checker.ts';
+import type { Observer } from '../../../src/kernel/observer.ts';
+import { run } from '../../../src/run/run.ts';
+import { inspectRegister } from '../../../src/systems/register/inspect.ts';
+import { registerProtocol } from '../../../src/systems/register/node.ts';
+import { registerSystem } from '../../../src/systems/register/system.ts';
+import { registerCase, registerSeed } from '../../support/register.ts';
 
 const SEEDS = Array.from({ length: 100 }, (_, i) => i + 1);
 

@@ -1,6 +1,6 @@
 /** Statistics of a sample. They are exact, because all values are kept. */
-import { at } from '../base/assert.ts';
-import { rankOf } from './two-samples.ts';
+import { at } from './assert.ts';
+import { rankOf } from '../experiments/two-samples.ts';
 
 /** Percentiles, maximum and mean of a sample of durations in microseconds. */
 export interface Distribution {

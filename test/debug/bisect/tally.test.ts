@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { hasRisen, wilson } from '../../../src/debug/bisect/interval.ts';
+import { hasRisen, wilson } from '../../../src/debug/bisect/tally.ts';
 
 describe('Wilson’s interval', () => {
   // Known values: Newcombe, "Two-sided confidence intervals for the single proportion", Statistics in Medicine 17

@@ -2,9 +2,9 @@
  * How many seeds and events it takes to find a mutant. A trial runs its own seeds in ascending order. For
  * each class of checkers, it notes the first violation.
  */
-import type { CheckerClass, Violation } from '../facts/checker.ts';
+import type { CheckerClass, Violation } from '../../facts/checker.ts';
 import type { ClassFigures, MutantFigures, Spread } from './kill-figures.ts';
-import { confidenceInterval } from './order-statistics.ts';
+import { confidenceInterval } from '../../run/order-statistics.ts';
 
 /** In ascending order of severity. */
 export const CLASSES: readonly CheckerClass[] = ['rule', 'outcome', 'client'];

@@ -2,7 +2,7 @@
  * How long to search for a mutant, depending on its difficulty: the number of searches, and the number of
  * seeds after which a search gives up. This limit is ten times the wanted median.
  */
-import type { Difficulty } from '../system-interface/system.ts';
+import type { Difficulty } from '../../system-interface/system.ts';
 
 export interface SearchPlan {
   readonly trials: number;

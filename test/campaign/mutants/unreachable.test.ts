@@ -1,11 +1,11 @@
 // Mutants that no run of a profile can show are said to be unreachable there, with what is lacking.
 
 import { describe, expect, test } from 'vitest';
-import { whyUnreachable } from '../../src/run/unreachable.ts';
-import { consensusProfiles } from '../../src/consensus/plans/profiles.ts';
-import { raftMutants } from '../../src/systems/raft/raft-mutants.ts';
-import { raftSystem } from '../../src/systems/raft/system.ts';
-import type { Profile } from '../../src/system-interface/system.ts';
+import { whyUnreachable } from '../../../src/campaign/mutants/unreachable.ts';
+import { consensusProfiles } from '../../../src/consensus/plans/profiles.ts';
+import { raftMutants } from '../../../src/systems/raft/raft-mutants.ts';
+import { raftSystem } from '../../../src/systems/raft/system.ts';
+import type { Profile } from '../../../src/system-interface/system.ts';
 
 const profile: Profile = {
   name: 'p',

@@ -2,9 +2,9 @@
 import { test as properties } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { exactJsonText, parseExactJson } from '../../../src/systems/maelstrom/node/exact-json.ts';
-import { LineReader } from '../../../src/systems/maelstrom/node/line-reader.ts';
-import { lineOf, readMessage } from '../../../src/systems/maelstrom/node/protocol-message.ts';
+import { exactJsonText, parseExactJson } from '../../../../src/systems/maelstrom/node/exact-json.ts';
+import { LineReader } from '../../../../src/systems/maelstrom/node/line-reader.ts';
+import { lineOf, readMessage } from '../../../../src/systems/maelstrom/node/protocol-message.ts';
 
 const SEED = 20261224;
 fc.configureGlobal({ seed: SEED });

@@ -1,6 +1,6 @@
 /** Statistics about the seeds and events that it takes to find a mutant, as `mutants.json` contains them. */
 import { z } from 'zod';
-import type { DocumentOf } from '../system-interface/parse.ts';
+import type { DocumentOf } from '../../system-interface/parse.ts';
 
 const whole = z.int().min(0);
 const text = z.string();

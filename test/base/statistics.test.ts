@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { Stream } from '../../src/base/random.ts';
 import { splitVoteChance } from '../../src/experiments/split-votes.ts';
-import { ascending, cumulative, deviationOf, distributionOf, percentile } from '../../src/experiments/statistics.ts';
+import { ascending, cumulative, deviationOf, distributionOf, percentile } from '../../src/base/statistics.ts';
 import { ranksBelow, rankOf } from '../../src/experiments/two-samples.ts';
 
 describe('figures of a sample', () => {
