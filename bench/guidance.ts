@@ -9,7 +9,7 @@ import { Coverage } from '../src/campaign/results/coverage.ts';
 import { Covered } from '../src/campaign/results/covered.ts';
 import { GuidedSearch } from '../src/campaign/guidance/guided-search.ts';
 import type { CheckerClass } from '../src/facts/checker.ts';
-import { reaches } from '../src/campaign/mutants/kills.ts';
+import { reaches } from '../src/facts/severity.ts';
 import { findProfile } from '../src/run/plans/profile.ts';
 import { run } from '../src/run/run.ts';
 import { caseOf, drawPlan } from '../src/run/plans/swarm.ts';

@@ -4,12 +4,11 @@
  * error.
  */
 import { at } from '../base/assert.ts';
+import { ascending, cumulative, deviationOf, meanOf, percentile, rankOf, ranksBelow } from '../base/statistics.ts';
 import { type ExperimentWorld, uniform } from './experiment-world.ts';
 import type { FailoverSample, FailoverTrial } from './failover.ts';
 import { FIGURE_16, type PaperRow } from './paper.ts';
-import { ascending, cumulative, deviationOf, meanOf, percentile } from '../base/statistics.ts';
 import { type Experiment, samplesOf } from './trial.ts';
-import { ranksBelow, rankOf } from './two-samples.ts';
 
 /**
  * The simulated machines for all rows. The paper does not describe its machines well enough, so these values

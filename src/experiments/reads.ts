@@ -3,11 +3,10 @@
  * freshness under faults, and what theory promises for both (dissertation §6.4).
  */
 import { at } from '../base/assert.ts';
-import { type Interval, wilson } from '../debug/bisect/tally.ts';
+import { cumulative, type Distribution, distributionOf, type Interval, meanOf, wilson } from '../base/statistics.ts';
 import { type ExperimentWorld, uniform } from './experiment-world.ts';
 import type { ReadChaosSample } from './read-chaos.ts';
 import type { ReadCost, ReadCostsSample, Way } from './read-costs.ts';
-import { cumulative, distributionOf, type Distribution, meanOf } from '../base/statistics.ts';
 import { type Experiment, samplesOf, type Trial } from './trial.ts';
 
 /** What theory promises for one method of reading. */

@@ -3,12 +3,11 @@
  * requested setting and with similar ones, under load and after a crash of the leader. It then applies the
  * paper's rule: broadcast time ≪ election timeout ≪ time between failures (Raft §5.6).
  */
-import { type Interval, wilson } from '../debug/bisect/tally.ts';
+import { type Distribution, distributionOf, type Interval, meanOf, wilson } from '../base/statistics.ts';
 import type { Micros } from '../protocol.ts';
 import { type ExperimentWorld, uniform } from './experiment-world.ts';
 import type { ServiceSample, ServiceTrial } from './service.ts';
 import { splitVoteChance } from './split-votes.ts';
-import { distributionOf, type Distribution, meanOf } from '../base/statistics.ts';
 import { type Experiment, samplesOf } from './trial.ts';
 
 export interface TimingRequest extends Omit<Setting, 'change'> {

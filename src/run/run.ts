@@ -17,7 +17,7 @@ import type { NodeId, Protocol } from '../protocol.ts';
 import type { Inspection, System } from '../system-interface/system.ts';
 import { findVariant } from '../system-interface/variants.ts';
 import type { Case, ChoiceTable, StopAt } from './cases/case-type.ts';
-import { reaches } from '../campaign/mutants/kills.ts';
+import { reaches } from '../facts/severity.ts';
 import { EndlessLoop } from './time-limit.ts';
 
 export interface Outcome {

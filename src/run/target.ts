@@ -2,7 +2,7 @@
 import type { Violation } from '../facts/checker.ts';
 import type { System } from '../system-interface/system.ts';
 import type { Case, StopAt } from './cases/case-type.ts';
-import { reaches } from '../campaign/mutants/kills.ts';
+import { reaches } from '../facts/severity.ts';
 import { type Outcome, run } from './run.ts';
 
 /** Identifies a bug. Two violations with equal targets are the same bug, even in different runs. */

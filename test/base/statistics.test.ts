@@ -1,10 +1,21 @@
-// Figures of samples, by known answers.
+// Statistics, compared with known answers and with counting all possibilities.
 
-import { describe, expect, test } from 'vitest';
+import { fc, test } from '@fast-check/vitest';
+import { describe, expect } from 'vitest';
 import { Stream } from '../../src/base/random.ts';
-import { splitVoteChance } from '../../src/experiments/split-votes.ts';
-import { ascending, cumulative, deviationOf, distributionOf, percentile } from '../../src/base/statistics.ts';
-import { ranksBelow, rankOf } from '../../src/experiments/two-samples.ts';
+import {
+  ascending,
+  chanceOfFewer,
+  cumulative,
+  deviationOf,
+  distributionOf,
+  type Frequency,
+  medianInterval,
+  percentile,
+  rankOf,
+  ranksBelow,
+  wilson,
+} from '../../src/base/statistics.ts';
 
 describe('figures of a sample', () => {
   test('are those of its values, in whatever order they come', () => {
@@ -73,9 +84,114 @@ describe('how far two samples of one kind differ', () => {
   });
 });
 
-test('the closed form of split votes gives what the dissertation has for five nodes of which one is down', () => {
-  const percents = [0.01, 0.1, 0.2].map((latency) => 100 * splitVoteChance(5, 4, latency));
-  expect(percents.map((percent) => percent.toFixed(2))).toEqual(['0.06', '5.23', '18.08']);
-  expect(splitVoteChance(5, 4, 0)).toBe(0);
-  expect(splitVoteChance(5, 4, 2)).toBe(1);
+describe('Wilson’s interval', () => {
+  // Known values: Newcombe, "Two-sided confidence intervals for the single proportion", Statistics in Medicine 17
+  // (1998), table I, method 3.
+  test.each([
+    [81, 263, 0.2553, 0.3662],
+    [15, 148, 0.0624, 0.1605],
+    [0, 20, 0, 0.1611],
+    [1, 29, 0.0061, 0.1718],
+  ])('of %i in %i is that of the literature', (shown, runs, low, high) => {
+    const interval = wilson(shown, runs);
+    expect(interval.low).toBeCloseTo(low, 4);
+    expect(interval.high).toBeCloseTo(high, 4);
+  });
+
+  test('is the same from the other side, and ends at 1 exactly where all have shown it', () => {
+    for (const [shown, runs] of [
+      [3, 10],
+      [50, 100],
+      [0, 7],
+    ] as const) {
+      const [one, other] = [wilson(shown, runs), wilson(runs - shown, runs)];
+      expect(one.low).toBeCloseTo(1 - other.high, 12);
+      expect(one.high).toBeCloseTo(1 - other.low, 12);
+    }
+    expect(wilson(20, 20).high).toBe(1);
+    expect(wilson(0, 20).low).toBe(0);
+  });
+
+  test('of no runs is all there is', () => {
+    expect(wilson(0, 0)).toEqual({ low: 0, high: 1 });
+  });
+});
+
+/** Of all ways in which `count` coins fall, the share with at least `rank` on each side. */
+function share(count: number, rank: number): number {
+  let inside = 0;
+  for (let coins = 0; coins < 1 << count; coins++) {
+    let heads = 0;
+    for (let i = 0; i < count; i++) heads += (coins >> i) & 1;
+    if (heads >= rank && count - heads >= rank) inside++;
+  }
+  return inside / (1 << count);
+}
+
+describe('the interval of confidence of a median', () => {
+  test('is the textbook one: of ten values from the second to the ninth, at 97.8 %', () => {
+    expect(medianInterval(10)).toEqual({ low: 2, high: 9, confidence: 0.978 });
+    expect(medianInterval(20)).toEqual({ low: 6, high: 15, confidence: 0.958 });
+  });
+
+  test('spans all values where they are too few for 95 %, and says how sure that is', () => {
+    expect(medianInterval(1)).toEqual({ low: 1, high: 1, confidence: 0 });
+    expect(medianInterval(3)).toEqual({ low: 1, high: 3, confidence: 0.75 });
+    expect(medianInterval(5)).toEqual({ low: 1, high: 5, confidence: 0.937 });
+  });
+
+  test.prop([fc.integer({ min: 1, max: 14 })])(
+    'holds as often as it says, counted out; the next narrower one holds less than 95 % of the time',
+    (count) => {
+      const { low, high, confidence } = medianInterval(count);
+      expect(high).toBe(count + 1 - low);
+      expect(confidence).toBe(Math.floor(1000 * share(count, low) + 1e-9) / 1000);
+      if (low < Math.ceil(count / 2)) expect(share(count, low + 1)).toBeLessThan(0.95);
+    },
+  );
+
+  test('has an answer for many values', () => {
+    const { low, high, confidence } = medianInterval(1000);
+    expect([low, high]).toEqual([469, 532]);
+    expect(confidence).toBeGreaterThanOrEqual(0.95);
+  });
+});
+
+describe('the chance of fewer', () => {
+  /** All ways to choose the seeds that show it, one by one. */
+  function counted(before: Frequency, after: Frequency): number {
+    const all = before.seeds + after.seeds;
+    let [fewer, total] = [0, 0];
+    for (let chosen = 0; chosen < 2 ** all; chosen++) {
+      const bits = chosen.toString(2).padStart(all, '0').split('').map(Number);
+      if (bits.reduce((sum, bit) => sum + bit, 0) !== before.count + after.count) continue;
+      total++;
+      if (bits.slice(before.seeds).reduce((sum, bit) => sum + bit, 0) <= after.count) fewer++;
+    }
+    return fewer / total;
+  }
+
+  const frequency = fc
+    .tuple(fc.integer({ min: 1, max: 6 }), fc.nat(6))
+    .map(([seeds, count]) => ({ seeds, count: Math.min(seeds, count) }));
+
+  test('is that of counting every way in which it may have come', () => {
+    fc.assert(
+      fc.property(frequency, frequency, (before, after) => {
+        expect(chanceOfFewer(before, after)).toBeCloseTo(counted(before, after), 10);
+      }),
+    );
+  });
+
+  test('is a number between 0 and 1 for large campaigns too', () => {
+    for (const [was, is] of [
+      [1_000_000, 999_000],
+      [500_000, 400_000],
+      [3, 0],
+      [0, 0],
+    ] as const) {
+      const chance = chanceOfFewer({ count: was, seeds: 1_000_000 }, { count: is, seeds: 1_000_000 });
+      expect(chance >= 0 && chance <= 1).toBe(true);
+    }
+  });
 });

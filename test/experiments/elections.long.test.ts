@@ -1,12 +1,11 @@
 // The statistics of many simulated elections agree with those in the paper and the dissertation.
 
 import { describe, expect, test } from 'vitest';
-import { wilson } from '../../src/debug/bisect/tally.ts';
+import { ascending, meanOf, wilson } from '../../src/base/statistics.ts';
 import { compare } from '../../src/experiments/election-timeouts.ts';
 import { type ExperimentWorld, uniform } from '../../src/experiments/experiment-world.ts';
 import { FIGURE_16 } from '../../src/experiments/paper.ts';
 import { splitVoteChance } from '../../src/experiments/split-votes.ts';
-import { ascending, meanOf } from '../../src/base/statistics.ts';
 import { trials, WORLD } from '../support/election-trials.ts';
 
 describe('split votes', () => {

@@ -8,7 +8,7 @@ import { assert } from '../../base/assert.ts';
 import { Stream } from '../../base/random.ts';
 import type { Plan } from '../../kernel/plan.ts';
 import type { StopAt } from '../../run/cases/case-type.ts';
-import { reaches } from '../mutants/kills.ts';
+import { reaches } from '../../facts/severity.ts';
 import { drawPlan, fixPlan, type SwarmOptions } from '../../run/plans/swarm.ts';
 import type { Profile, System, SystemSwarm } from '../../system-interface/system.ts';
 import type { Coverage } from '../results/coverage.ts';

@@ -2,12 +2,9 @@
  * How many seeds and events it takes to find a mutant. A trial runs its own seeds in ascending order. For
  * each class of checkers, it notes the first violation.
  */
+import { ascending, medianInterval } from '../../base/statistics.ts';
 import type { CheckerClass, Violation } from '../../facts/checker.ts';
 import type { ClassFigures, MutantFigures, Spread } from './kill-figures.ts';
-import { confidenceInterval } from '../../run/order-statistics.ts';
-
-/** In ascending order of severity. */
-export const CLASSES: readonly CheckerClass[] = ['rule', 'outcome', 'client'];
 
 /** The first violation of a class in one trial. */
 export interface Kill {
@@ -41,11 +38,6 @@ export function firstOf(violations: readonly Violation[], name: CheckerClass): V
   );
 }
 
-/** Whether there is a violation of this class or a more severe one. */
-export function reaches(violations: readonly Violation[], least: CheckerClass): boolean {
-  return violations.some((violation) => CLASSES.indexOf(violation.class) >= CLASSES.indexOf(least));
-}
-
 function classFigures(trials: readonly Trial[], name: CheckerClass): ClassFigures {
   const kills = trials.map((trial) => trial[name]).filter((kill) => kill !== null);
   const first = byFrequency(kills.map((kill) => kill.by));
@@ -65,9 +57,9 @@ function classFigures(trials: readonly Trial[], name: CheckerClass): ClassFigure
 
 /** Statistics of `trials` values, of which only some are known. The others are higher than all known ones. */
 function spread(known: readonly number[], trials: number): Spread {
-  const values = [...known].sort((a, b) => a - b);
+  const values = ascending(known);
   const ranked = (rank: number): number | null => values[rank - 1] ?? null;
-  const { low, high, confidence } = confidenceInterval(trials);
+  const { low, high, confidence } = medianInterval(trials);
   return {
     median: ranked(Math.ceil(trials / 2)),
     low: ranked(low),

@@ -3,15 +3,9 @@
  * difference is chance. Campaigns are samples: a campaign of a thousand seeds can easily miss a violation
  * that occurs in one of a thousand seeds.
  */
-import { assert, at } from '../../base/assert.ts';
+import { chanceOfFewer, type Frequency } from '../../base/statistics.ts';
 import type { CheckerClass } from '../../facts/checker.ts';
 import type { CampaignSummary } from './summary.ts';
-
-/** The number of seeds that showed a violation, out of all seeds. */
-export interface Frequency {
-  readonly count: number;
-  readonly seeds: number;
-}
 
 export interface ComparedSignature {
   readonly signature: string;
@@ -91,34 +85,4 @@ function compared(before: CampaignSummary, after: CampaignSummary): ComparedSign
 
 function isRarer(before: Frequency, after: Frequency): boolean {
   return after.count * before.seeds < before.count * after.seeds;
-}
-
-/**
- * Fisher's exact test, one-sided (R. A. Fisher, 1935). Returns the probability that the later campaign shows
- * the violation in at most as many seeds as it did, if both campaigns have the same frequency.
- */
-export function chanceOfFewer(before: Frequency, after: Frequency): number {
-  const all = before.count + after.count;
-  assert(
-    before.count <= before.seeds && after.count <= after.seeds,
-    'no more seeds show it than there are',
-    before,
-    after,
-  );
-  if (all === 0) return 1;
-  const least = Math.max(0, all - before.seeds);
-  const most = Math.min(all, after.seeds);
-  // The ratio of the probabilities of k + 1 and k seeds. The weights are computed from the most likely k in
-  // both directions, so that no relevant weight underflows.
-  const up = (k: number): number => ((after.seeds - k) / (k + 1)) * ((all - k) / (before.seeds - all + k + 1));
-  const middle = Math.min(
-    most,
-    Math.max(least, Math.floor(((all + 1) * (after.seeds + 1)) / (before.seeds + after.seeds + 2))),
-  );
-  const weights = new Array<number>(most - least + 1).fill(0);
-  weights[middle - least] = 1;
-  for (let k = middle; k < most; k++) weights[k + 1 - least] = at(weights, k - least) * up(k);
-  for (let k = middle; k > least; k--) weights[k - 1 - least] = at(weights, k - least) / up(k - 1);
-  const total = weights.reduce((sum, weight) => sum + weight, 0);
-  return weights.slice(0, after.count - least + 1).reduce((sum, weight) => sum + weight, 0) / total;
 }

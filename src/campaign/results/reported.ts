@@ -5,7 +5,7 @@
  */
 import type { Violation } from '../../facts/checker.ts';
 import type { StopAt } from '../../run/cases/case-type.ts';
-import { reaches } from '../mutants/kills.ts';
+import { reaches } from '../../facts/severity.ts';
 import { meant } from '../../run/target.ts';
 
 /**

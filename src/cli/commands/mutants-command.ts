@@ -1,6 +1,6 @@
 /** `mutants`: breaks one rule at a time and counts the seeds until a checker finds it. */
 import type { Options } from 'yargs';
-import { CLASSES } from '../../campaign/mutants/kills.ts';
+import { CLASSES } from '../../facts/severity.ts';
 import { defineCommand } from '../command.ts';
 import {
   commonOptions,

@@ -1,6 +1,7 @@
 /** The event at which a violation became inevitable, as plain JSON. `bisect --json` prints it. */
+import type { Interval } from '../../base/statistics.ts';
 import type { Violation } from '../../facts/checker.ts';
-import type { Interval, Tally } from './tally.ts';
+import type { Tally } from './tally.ts';
 
 /** `low` and `high` are the limits of the 95 % confidence interval of `probability`. */
 export interface BisectPoint extends Tally, Interval {

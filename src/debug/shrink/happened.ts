@@ -11,7 +11,7 @@ import type { Fault, FaultAction, Json, Target } from '../../kernel/plan.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import type { Case } from '../../run/cases/case-type.ts';
 import { retarget } from '../../run/plans/fault-targets.ts';
-import { reaches } from '../../campaign/mutants/kills.ts';
+import { reaches } from '../../facts/severity.ts';
 import { makeChoices, prepare } from '../../run/run.ts';
 import type { System } from '../../system-interface/system.ts';
 

@@ -2,7 +2,8 @@
  * Stored campaigns as text: the list of campaigns, and the comparison of two.
  */
 import { printable } from '../../base/printable.ts';
-import type { CampaignComparison, ComparedSignature, Frequency } from '../../campaign/results/compare.ts';
+import type { Frequency } from '../../base/statistics.ts';
+import type { CampaignComparison, ComparedSignature } from '../../campaign/results/compare.ts';
 import type { CampaignSummary } from '../../campaign/results/summary.ts';
 import { type Advice, adviceLines } from '../terminal/advice.ts';
 import type { Paint } from '../terminal/paint.ts';

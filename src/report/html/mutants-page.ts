@@ -4,7 +4,7 @@
  */
 import type { MutantResult, MutantsResult } from '../../campaign/results/mutants-result.ts';
 import type { CheckerClass } from '../../facts/checker.ts';
-import { CLASSES } from '../../campaign/mutants/kills.ts';
+import { CLASSES } from '../../facts/severity.ts';
 import { byArea, cellOf, compact, confidenceText, missedText, whatCameOf } from '../campaigns/mutants-text.ts';
 import { lineChart, type Series } from '../svg/line-chart.ts';
 import { counted, grouped, numberColumns, textColumns } from '../terminal/table.ts';

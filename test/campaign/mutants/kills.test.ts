@@ -1,8 +1,9 @@
 // How many seeds it takes to kill a mutant: medians over trials, in which finding nothing is worse than any number.
 
 import { describe, expect, test } from 'vitest';
+import { figuresOf, firstOf, type Trial } from '../../../src/campaign/mutants/kills.ts';
 import type { CheckerClass, Violation } from '../../../src/facts/checker.ts';
-import { figuresOf, firstOf, reaches, type Trial } from '../../../src/campaign/mutants/kills.ts';
+import { reaches } from '../../../src/facts/severity.ts';
 
 const kill = (seeds: number | null, by = 'log-matching') =>
   seeds === null ? null : { seeds, events: 10 * seeds, seed: seeds, by };

@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { chanceOfFewer, compareCampaigns, type Frequency } from '../../../src/campaign/results/compare.ts';
+import { compareCampaigns } from '../../../src/campaign/results/compare.ts';
 import type { CampaignSummary } from '../../../src/campaign/results/summary.ts';
 import { record } from '../../support/campaign-record.ts';
 
@@ -64,44 +64,5 @@ describe('two campaigns', () => {
     if (before === undefined || after === undefined) throw new Error('there are two');
     expect(compareCampaigns(before, after)).toMatchObject({ goalsLost: ['lost'], goalsGained: ['gained'] });
     expect(compareCampaigns(before, { ...after, failed: 1 })).toMatchObject({ goalsLost: [], goalsGained: [] });
-  });
-});
-
-describe('the chance of fewer', () => {
-  /** All ways to choose the seeds that show it, one by one. */
-  function counted(before: Frequency, after: Frequency): number {
-    const all = before.seeds + after.seeds;
-    let [fewer, total] = [0, 0];
-    for (let chosen = 0; chosen < 2 ** all; chosen++) {
-      const bits = chosen.toString(2).padStart(all, '0').split('').map(Number);
-      if (bits.reduce((sum, bit) => sum + bit, 0) !== before.count + after.count) continue;
-      total++;
-      if (bits.slice(before.seeds).reduce((sum, bit) => sum + bit, 0) <= after.count) fewer++;
-    }
-    return fewer / total;
-  }
-
-  const frequency = fc
-    .tuple(fc.integer({ min: 1, max: 6 }), fc.nat(6))
-    .map(([seeds, count]) => ({ seeds, count: Math.min(seeds, count) }));
-
-  test('is that of counting every way in which it may have come', () => {
-    fc.assert(
-      fc.property(frequency, frequency, (before, after) => {
-        expect(chanceOfFewer(before, after)).toBeCloseTo(counted(before, after), 10);
-      }),
-    );
-  });
-
-  test('is a number between 0 and 1 for large campaigns too', () => {
-    for (const [was, is] of [
-      [1_000_000, 999_000],
-      [500_000, 400_000],
-      [3, 0],
-      [0, 0],
-    ] as const) {
-      const chance = chanceOfFewer({ count: was, seeds: 1_000_000 }, { count: is, seeds: 1_000_000 });
-      expect(chance >= 0 && chance <= 1).toBe(true);
-    }
   });
 });

@@ -1,8 +1,8 @@
 // What a person reads of a bisected run, and the picture of it, on made-up counts.
 
 import { describe, expect, test } from 'vitest';
+import { wilson } from '../../../src/base/statistics.ts';
 import type { BisectPoint, BisectResult } from '../../../src/debug/bisect/bisect-result.ts';
-import { wilson } from '../../../src/debug/bisect/tally.ts';
 import { bisectPlot } from '../../../src/report/bisect/bisect-plot.ts';
 import { bisectSvg } from '../../../src/report/bisect/bisect-svg.ts';
 import { bisectText } from '../../../src/report/bisect/bisect-text.ts';

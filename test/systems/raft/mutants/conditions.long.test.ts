@@ -1,11 +1,11 @@
 // Some mutants prove that a condition of the simulated world is needed: campaigns find them only with it.
 import { expect, test } from 'vitest';
 import { present } from '../../../../src/base/assert.ts';
+import { reaches } from '../../../../src/facts/severity.ts';
 import type { Plan } from '../../../../src/kernel/plan.ts';
-import { reaches } from '../../../../src/campaign/mutants/kills.ts';
 import { findProfile } from '../../../../src/run/plans/profile.ts';
-import { run } from '../../../../src/run/run.ts';
 import { drawCase } from '../../../../src/run/plans/swarm.ts';
+import { run } from '../../../../src/run/run.ts';
 import { raftSystem } from '../../../../src/systems/raft/system.ts';
 
 const SEEDS = Array.from({ length: 500 }, (_, seed) => seed);

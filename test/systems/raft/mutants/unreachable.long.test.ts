@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { reaches } from '../../../../src/campaign/mutants/kills.ts';
-import { run } from '../../../../src/run/run.ts';
-import { drawCase } from '../../../../src/run/plans/swarm.ts';
 import { whyUnreachable } from '../../../../src/campaign/mutants/unreachable.ts';
 import { consensusProfiles } from '../../../../src/consensus/plans/profiles.ts';
+import { reaches } from '../../../../src/facts/severity.ts';
+import { drawCase } from '../../../../src/run/plans/swarm.ts';
+import { run } from '../../../../src/run/run.ts';
 import { raftSystem } from '../../../../src/systems/raft/system.ts';
 
 const SEEDS = Array.from({ length: 3 }, (_, seed) => seed);
