@@ -20,7 +20,7 @@ const layers = [
   { name: 'systems' },
   { name: 'run' },
   { name: 'debug' },
-  { name: 'campaign-core', parts: ['campaign/results', 'campaign/guidance'] },
+  { name: 'campaign-core', parts: ['campaign/results', 'campaign/guidance', 'campaign/mutants'] },
   { name: 'experiments', except: ['campaign-core'] },
   { name: 'report' },
   { name: 'page', except: ['experiments'] },

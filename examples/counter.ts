@@ -9,6 +9,7 @@
  * an acknowledged addition is never lost, and that every node finally counts it.
  */
 import {
+  type CheckerInfo,
   defineSystem,
   digestJson,
   type Effect,
@@ -17,7 +18,7 @@ import {
   type NodeId,
   type Parsed,
   type Protocol,
-  type Violation,
+  ViolationCollector,
 } from 'whitewater';
 
 interface Settings {
@@ -106,17 +107,19 @@ const hasty: Protocol<Counter> = {
       .flatMap((effect) => (effect.type === 'persist' ? [{ ...effect, then: [] }, ...effect.then] : [effect])),
 };
 
-/** The checker. It compares the number of acknowledged additions with the count of each node at the end. */
+const checker: CheckerInfo = { name: 'nothing-forgotten', class: 'client', source: 'the promise of the counter' };
+
+/** The checker compares the number of acknowledged additions with the count of each node at the end. */
 function inspect(_settings: Settings, moment: Moment): Inspection {
-  const violations: Violation[] = [];
+  const collector = new ViolationCollector(moment);
   const up = new Map<NodeId, State>();
   const adding = new Set<string>();
   let added = 0;
   let crashes = 0;
   const least = (): number => Math.min(...Array.from(up.values(), sum));
   return {
-    violations,
-    unknowns: [],
+    violations: collector.violations,
+    unknowns: collector.unknowns,
     goals: () => ({ 'an addition was acknowledged': added, 'a node crashed': crashes }),
     observer: {
       booted: (id, state: State) => {
@@ -137,17 +140,8 @@ function inspect(_settings: Settings, moment: Moment): Inspection {
       settled: () => least() >= added,
       ended: (calm) => {
         if (!calm || least() >= added) return;
-        violations.push({
-          checker: 'nothing-forgotten',
-          class: 'client',
-          clause: 'forgotten',
-          signature: 'nothing-forgotten/forgotten',
-          message: `${added} additions were acknowledged, but in the end a node counts only ${least()}.`,
-          source: 'the promise of the counter',
-          node: null,
-          event: moment.event,
-          timeUs: moment.nowUs,
-        });
+        const message = `${added} additions were acknowledged, but in the end a node counts only ${least()}.`;
+        collector.report(checker, { clause: 'forgotten', message });
       },
     },
   };

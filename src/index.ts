@@ -98,6 +98,7 @@ export {
   type SnapshotState,
   type StatePart,
 } from './facts/contract.ts';
+export { type CheckerInfo, type Finding, ViolationCollector } from './facts/violation-collector.ts';
 export type { Wanted } from './facts/views.ts';
 export { type AvailableChecker, checkersOf, type Timing } from './facts/inspect.ts';
 export { type ConsensusSystem, defineConsensusSystem } from './consensus/define.ts';

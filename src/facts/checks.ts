@@ -10,13 +10,13 @@ import type { Facts } from './facts.ts';
 import { Ghosts } from './ghosts.ts';
 import type { GoalGroup, GoalGroupClass } from './goal-group.ts';
 import type { Gauge, GaugeClass, Measure } from './measure.ts';
+import { ViolationCollector } from './violation-collector.ts';
 
 export interface ChecksOptions {
   readonly moment: Moment;
   readonly checkers: readonly ((context: CheckContext) => Checker)[];
   readonly goals: readonly GoalGroupClass[];
   readonly gauges?: readonly GaugeClass[];
-  readonly onViolation?: (violation: Violation) => void;
 }
 
 export class Checks {
@@ -25,10 +25,10 @@ export class Checks {
   readonly facts: Facts;
   readonly goals: readonly GoalGroup[];
   /** In the order of events. */
-  readonly violations: Violation[] = [];
-  readonly unknowns: Unknown[] = [];
+  readonly violations: readonly Violation[];
+  readonly unknowns: readonly Unknown[];
+  private readonly collector: ViolationCollector;
   private readonly moment: Moment;
-  private readonly onViolation: ((violation: Violation) => void) | undefined;
   /** The checkers that have not been stopped. */
   private checkers: readonly Checker[];
   /** The checkers that have `settled` or `mayProbe`, and so can delay the end of a run. */
@@ -36,13 +36,15 @@ export class Checks {
   private readonly gauges: readonly Gauge[];
   private readonly stream: FactStream;
 
-  constructor({ moment, checkers, goals, gauges = [], onViolation }: ChecksOptions) {
+  constructor({ moment, checkers, goals, gauges = [] }: ChecksOptions) {
     const ghosts = new Ghosts(moment, (entry, previous) => this.facts.onConfigurationCommitted(entry, previous));
     const report: Report = (finding) => this.violated(finding);
     const giveUp = ({ name }: Checker, reason: string): void => this.giveUp(name, reason);
     const context = { moment, ghosts, report, giveUp };
     this.moment = moment;
-    this.onViolation = onViolation;
+    this.collector = new ViolationCollector(moment);
+    this.violations = this.collector.violations;
+    this.unknowns = this.collector.unknowns;
     this.ghosts = ghosts;
     this.goals = goals.map((Group) => new Group(ghosts));
     this.gauges = gauges.map((Type) => new Type(moment, ghosts));
@@ -82,30 +84,26 @@ export class Checks {
   }
 
   private violated(finding: Parameters<Report>[0]): void {
-    const { checker, clause, kinds, message, source } = finding;
+    const { checker, clause, kinds, message, source, node = null, evidence, awaitedSince } = finding;
     const involves = finding.involves?.filter((event) => event < this.moment.event) ?? [];
     if (!this.checkers.some(({ name }) => name === checker.name)) return;
     this.stop(checker.name);
-    const violation: Violation = {
-      checker: checker.name,
-      class: checker.class,
-      clause,
-      signature: `${checker.name}/${clause}[${kinds.join(',')}]`,
-      message,
-      ...(finding.evidence === undefined ? {} : { evidence: finding.evidence }),
-      ...(involves.length === 0 ? {} : { involves }),
-      ...(finding.awaitedSince === undefined ? {} : { awaitedSince: finding.awaitedSince }),
-      source,
-      node: finding.node ?? null,
-      event: this.moment.event,
-      timeUs: this.moment.nowUs,
-    };
-    this.violations.push(violation);
-    this.onViolation?.(violation);
+    this.collector.report(
+      { name: checker.name, class: checker.class, source },
+      {
+        clause,
+        kinds,
+        message,
+        node,
+        ...(evidence === undefined ? {} : { evidence }),
+        ...(involves.length === 0 ? {} : { involves }),
+        ...(awaitedSince === undefined ? {} : { awaitedSince }),
+      },
+    );
   }
 
   private giveUp(owner: string, reason: string): void {
     this.stop(owner);
-    this.unknowns.push({ checker: owner, reason, event: this.moment.event, timeUs: this.moment.nowUs });
+    this.collector.giveUp({ name: owner }, reason);
   }
 }

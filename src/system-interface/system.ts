@@ -221,7 +221,7 @@ export interface Simplification {
 /** The checkers and goals of one run, with their results so far. */
 export interface Inspection {
   readonly observer: Observer;
-  /** In the order of events. The list grows during the run. */
+  /** In the order of events. The list grows during the run. A `ViolationCollector` provides this and `unknowns`. */
   readonly violations: readonly Violation[];
   readonly unknowns: readonly Unknown[];
   /** How often the run has reached each `sometimes` goal. All goals are included, even those with 0. */

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import type { CheckContext, Checker } from '../../src/facts/checker.ts';
 import { ElectionSafety } from '../../src/facts/checkers/election-safety.ts';
-import { Checks } from '../../src/facts/checks.ts';
 import { History } from '../support/history.ts';
 
 function complains(name: string): (context: CheckContext) => Checker {
@@ -77,17 +76,4 @@ test('who has fallen silent is not waited for', () => {
   expect(history.checks.settled()).toBe(false);
   history.node(1);
   expect(history.checks.settled()).toBe(true);
-});
-
-test('a violation is passed on as it is seen', () => {
-  const seen: string[] = [];
-  const moment = { nowUs: 0, event: 1, cause: 0 };
-  const checks = new Checks({
-    moment,
-    checkers: [complains('sleeper')],
-    goals: [],
-    onViolation: ({ checker }) => seen.push(checker),
-  });
-  checks.facts.onBoot(new History([]).node(1));
-  expect(seen).toEqual(['sleeper']);
 });

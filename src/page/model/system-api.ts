@@ -4,6 +4,7 @@
  */
 export { digestJson } from '../../base/digest.ts';
 export { checkersOf } from '../../facts/inspect.ts';
+export { ViolationCollector } from '../../facts/violation-collector.ts';
 export { DEFAULT_BOUNDS, judge, verdictOf } from '../../history/judge/judge.ts';
 export { LEVELS } from '../../history/judge/judgement.ts';
 export { IMPOSSIBLE } from '../../history/judge/model.ts';

@@ -1,7 +1,5 @@
-/**
- * The checkers and goals of the register. Each checker reports only its first violation.
- */
-import type { CheckerClass, Violation } from '../../facts/checker.ts';
+/** The checkers and goals of the register. */
+import { type CheckerInfo, ViolationCollector } from '../../facts/violation-collector.ts';
 import type { Moment, Observer } from '../../kernel/observer.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Inspection } from '../../system-interface/system.ts';
@@ -11,76 +9,48 @@ import { registerProbes } from './workload.ts';
 type Watch = Observer<Register>;
 
 export function inspectRegister(_settings: RegisterSettings, moment: Moment): Inspection {
-  const violations: Violation[] = [];
-  const report: Report = (checker, clause, message, node, more = {}) => {
-    if (violations.some((violation) => violation.checker === checker.name)) return;
-    violations.push({
-      checker: checker.name,
-      class: checker.class,
-      clause,
-      signature: `${checker.name}/${clause}`,
-      message,
-      source: checker.source,
-      node: node ?? null,
-      event: moment.event,
-      timeUs: moment.nowUs,
-      ...more,
-    });
-  };
+  const collector = new ViolationCollector(moment);
   const counts = new Map<Goal, number>(GOALS.map((goal) => [goal, 0]));
   const reached = (goal: Goal): void => {
     counts.set(goal, (counts.get(goal) ?? 0) + 1);
   };
   const watches = [
-    noLostWrite(report, moment),
-    singleCopy(report, moment),
-    servesAgain(report, moment),
+    noLostWrite(collector, moment),
+    singleCopy(collector, moment),
+    servesAgain(collector, moment),
     goals(reached),
   ];
-  return { observer: together(watches), violations, unknowns: [], goals: () => Object.fromEntries(counts) };
+  const { violations, unknowns } = collector;
+  return { observer: together(watches), violations, unknowns, goals: () => Object.fromEntries(counts) };
 }
-
-interface Checker {
-  readonly name: string;
-  readonly class: CheckerClass;
-  readonly source: string;
-}
-
-type Report = (
-  checker: Checker,
-  clause: string,
-  message: string,
-  node?: NodeId,
-  more?: Pick<Violation, 'involves' | 'awaitedSince'>,
-) => void;
 
 /** When the primary starts, its journal must contain the newest version that was returned to any client. */
-function noLostWrite(report: Report, moment: Moment): Watch {
-  const checker: Checker = {
+function noLostWrite(collector: ViolationCollector, moment: Moment): Watch {
+  const checker: CheckerInfo = {
     name: 'no-lost-write',
     class: 'outcome',
     source: 'a write is durable before it is answered',
   };
   let newest: RegisterResult = { version: 0, value: '' };
-  let toldAt = 0;
+  let answeredAt = 0;
   return {
     replied(_node, _request, answer) {
       if (answer.type !== 'ok' || answer.result.version <= newest.version) return;
       newest = answer.result;
-      toldAt = moment.event;
+      answeredAt = moment.event;
     },
     booted(node, state, recovered) {
       if (node !== state.primary || newest.version === 0) return;
       const found = recovered[newest.version - 1];
       if (found !== undefined && 'value' in found && found.value === newest.value) return;
-      report(
-        checker,
-        'lost',
-        `A client was told that version ${newest.version} is "${newest.value}". Node ${node} came ` +
+      collector.report(checker, {
+        clause: 'lost',
+        message:
+          `A client was told that version ${newest.version} is "${newest.value}". Node ${node} came ` +
           `up with a journal of ${recovered.length} records, and there it held ${JSON.stringify(found ?? null)}.`,
         node,
-        { involves: [toldAt] },
-      );
+        involves: [answeredAt],
+      });
     },
   };
 }
@@ -90,8 +60,12 @@ function noLostWrite(report: Report, moment: Moment): Watch {
  * one version. An operation must not return an older version than one that had been returned before the
  * operation started.
  */
-function singleCopy(report: Report, moment: Moment): Watch {
-  const checker: Checker = { name: 'single-copy', class: 'client', source: 'one register holds one value at a time' };
+function singleCopy(collector: ViolationCollector, moment: Moment): Watch {
+  const checker: CheckerInfo = {
+    name: 'single-copy',
+    class: 'client',
+    source: 'one register holds one value at a time',
+  };
   const valueOf = new Map<number, string>([[0, '']]);
   const versionOf = new Map<string, number>([['', 0]]);
   /**
@@ -101,7 +75,7 @@ function singleCopy(report: Report, moment: Moment): Watch {
   let newest = { version: 0, event: 0 };
   const newestAtStart = new Map<string, typeof newest>();
   /** The event in which a version was first returned, by version and by value. */
-  const told = new Map<number | string, number>();
+  const returnedAt = new Map<number | string, number>();
   return {
     invoked(client, operation) {
       newestAtStart.set(`${client}/${operation}`, newest);
@@ -115,43 +89,37 @@ function singleCopy(report: Report, moment: Moment): Watch {
       const otherValue = valueOf.get(version) ?? value;
       const otherVersion = versionOf.get(value) ?? version;
       if (least !== undefined && version < least.version) {
-        report(
-          checker,
-          'went-back',
-          `Operation ${name} saw version ${version}, but version ${least.version} had been seen ` + 'before it began.',
-          undefined,
-          { involves: [least.event] },
-        );
+        collector.report(checker, {
+          clause: 'went-back',
+          message: `Operation ${name} saw version ${version}, but version ${least.version} had been seen before it began.`,
+          involves: [least.event],
+        });
       }
       if (otherValue !== value) {
-        report(
-          checker,
-          'two-values',
-          `Operation ${name} saw version ${version} as "${value}"; it was "${otherValue}".`,
-          undefined,
-          { involves: [told.get(version) ?? 0] },
-        );
+        collector.report(checker, {
+          clause: 'two-values',
+          message: `Operation ${name} saw version ${version} as "${value}"; it was "${otherValue}".`,
+          involves: [returnedAt.get(version) ?? 0],
+        });
       }
       if (otherVersion !== version) {
-        report(
-          checker,
-          'two-versions',
-          `Operation ${name} saw "${value}" as version ${version}; it was ${otherVersion}.`,
-          undefined,
-          { involves: [told.get(value) ?? 0] },
-        );
+        collector.report(checker, {
+          clause: 'two-versions',
+          message: `Operation ${name} saw "${value}" as version ${version}; it was ${otherVersion}.`,
+          involves: [returnedAt.get(value) ?? 0],
+        });
       }
       valueOf.set(version, value);
       versionOf.set(value, version);
-      for (const seen of [version, value]) if (!told.has(seen)) told.set(seen, moment.event);
+      for (const seen of [version, value]) if (!returnedAt.has(seen)) returnedAt.set(seen, moment.event);
       if (version > newest.version) newest = { version, event: moment.event };
     },
   };
 }
 
 /** After the heal, the test requests must succeed, and no request may remain unanswered. */
-function servesAgain(report: Report, moment: Moment): Watch {
-  const checker: Checker = { name: 'serves-again', class: 'outcome', source: 'no fault lasts for ever' };
+function servesAgain(collector: ViolationCollector, moment: Moment): Watch {
+  const checker: CheckerInfo = { name: 'serves-again', class: 'outcome', source: 'no fault lasts for ever' };
   const states = new Map<NodeId, RegisterState>();
   let answered = 0;
   let healedAt = 0;
@@ -177,24 +145,19 @@ function servesAgain(report: Report, moment: Moment): Watch {
     settled: () => waiting() === 0,
     ended(calm) {
       if (!calm) return;
-      const more = { awaitedSince: healedAt };
       const probes = registerProbes.length;
       if (answered < probes)
-        report(
-          checker,
-          'probe-unanswered',
-          `All was healed, but ${answered} of ${probes} probes were answered.`,
-          undefined,
-          more,
-        );
+        collector.report(checker, {
+          clause: 'probe-unanswered',
+          message: `All was healed, but ${answered} of ${probes} probes were answered.`,
+          awaitedSince: healedAt,
+        });
       if (waiting() > 0)
-        report(
-          checker,
-          'left-waiting',
-          `All was healed, but ${waiting()} requests were left waiting.`,
-          undefined,
-          more,
-        );
+        collector.report(checker, {
+          clause: 'left-waiting',
+          message: `All was healed, but ${waiting()} requests were left waiting.`,
+          awaitedSince: healedAt,
+        });
     },
   };
 }
@@ -249,23 +212,23 @@ function goals(reached: (goal: Goal) => void): Watch {
 /** Combines several observers into one. */
 function together(watches: readonly Watch[]): Watch {
   return {
-    invoked: (...told) => {
-      for (const watch of watches) watch.invoked?.(...told);
+    invoked: (...given) => {
+      for (const watch of watches) watch.invoked?.(...given);
     },
-    returned: (...told) => {
-      for (const watch of watches) watch.returned?.(...told);
+    returned: (...given) => {
+      for (const watch of watches) watch.returned?.(...given);
     },
-    replied: (...told) => {
-      for (const watch of watches) watch.replied?.(...told);
+    replied: (...given) => {
+      for (const watch of watches) watch.replied?.(...given);
     },
-    stepped: (...told) => {
-      for (const watch of watches) watch.stepped?.(...told);
+    stepped: (...given) => {
+      for (const watch of watches) watch.stepped?.(...given);
     },
-    crashed: (...told) => {
-      for (const watch of watches) watch.crashed?.(...told);
+    crashed: (...given) => {
+      for (const watch of watches) watch.crashed?.(...given);
     },
-    booted: (...told) => {
-      for (const watch of watches) watch.booted?.(...told);
+    booted: (...given) => {
+      for (const watch of watches) watch.booted?.(...given);
     },
     phase: (name) => {
       for (const watch of watches) watch.phase?.(name);

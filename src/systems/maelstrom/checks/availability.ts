@@ -1,5 +1,5 @@
 /** Counts how many requests of clients succeed, for `--availability`. */
-import type { Finding } from './finding.ts';
+import type { Finding } from '../../../facts/violation-collector.ts';
 
 export class Availability {
   private readonly wanted: number;

@@ -2,8 +2,8 @@
  * A wrong sum contradicts all adds together, so the model of counters names only the read. A shrunk case has few adds.
  * Its explanation must show them, and what they did to the services, because that is where an update gets lost.
  */
+import type { Finding } from '../../../facts/violation-collector.ts';
 import type { RecordedOperation } from '../../../history/formats/recording.ts';
-import type { Finding } from './finding.ts';
 import type { ServiceAnswers } from './service-answers.ts';
 
 /** With more of them, nobody knows which ones matter. */

@@ -3,12 +3,12 @@
  * was acknowledged before.
  */
 import type { MissedMessage } from '../../../facts/checker.ts';
+import type { Finding } from '../../../facts/violation-collector.ts';
 import type { Moment } from '../../../kernel/observer.ts';
 import type { Json } from '../../../kernel/plan.ts';
 import type { Micros, NodeId } from '../../../protocol.ts';
-import { exactJsonText } from '../node/exact-json.ts';
-import type { Finding } from './finding.ts';
 import { nodeName } from '../names.ts';
+import { exactJsonText } from '../node/exact-json.ts';
 import type { JsonObject } from '../vocabulary.ts';
 import type { WorkloadName } from '../workloads/workload-names.ts';
 

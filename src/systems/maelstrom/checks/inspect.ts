@@ -2,42 +2,48 @@
  * The checkers and goals of a cluster of Maelstrom nodes. While the run goes on, they look for programs that break the
  * protocol. At the end, they judge the history of the clients.
  */
-import type { CheckerClass, Unknown, Violation } from '../../../facts/checker.ts';
+import { type CheckerInfo, type Finding, ViolationCollector } from '../../../facts/violation-collector.ts';
 import type { Moment, Observer } from '../../../kernel/observer.ts';
 import type { Micros, NodeId } from '../../../protocol.ts';
 import type { CheckerName, Inspection } from '../../../system-interface/system.ts';
-import { Availability } from './availability.ts';
+import { nodeName } from '../names.ts';
 import { ClientRequests } from '../node/client-requests.ts';
+import { type Mistake, quoted } from '../node/mistake.ts';
+import { typeIn } from '../node/protocol-message.ts';
+import type { JsonObject, Maelstrom, MaelstromNode, MaelstromSettings } from '../vocabulary.ts';
+import { WORKLOADS } from '../workloads/workloads.ts';
+import { Availability } from './availability.ts';
 import { withAdds } from './counter-causes.ts';
-import type { Finding } from './finding.ts';
 import { FinalReads } from './final-reads.ts';
 import { FinalWrites } from './final-writes.ts';
 import { judgeHistory } from './judge-history.ts';
-import { type Mistake, quoted } from '../node/mistake.ts';
-import { nodeName } from '../names.ts';
-import { typeIn } from '../node/protocol-message.ts';
 import { HistoryRecorder } from './recorder.ts';
 import { ServiceAnswers } from './service-answers.ts';
-import type { JsonObject, Maelstrom, MaelstromNode, MaelstromSettings } from '../vocabulary.ts';
-import { WORKLOADS } from '../workloads/workloads.ts';
 
 const CHECKERS = {
-  protocol: { class: 'outcome', source: 'https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md' },
-  answers: { class: 'outcome', source: 'docs/guides/maelstrom.md, how the test works' },
-  history: { class: 'client', source: 'https://github.com/jepsen-io/maelstrom/blob/main/doc/workloads.md' },
-} as const satisfies Record<string, { readonly class: CheckerClass; readonly source: string }>;
+  protocol: {
+    name: 'protocol',
+    class: 'outcome',
+    source: 'https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md',
+  },
+  answers: { name: 'answers', class: 'outcome', source: 'docs/guides/maelstrom.md, how the test works' },
+  history: {
+    name: 'history',
+    class: 'client',
+    source: 'https://github.com/jepsen-io/maelstrom/blob/main/doc/workloads.md',
+  },
+} as const satisfies Record<string, CheckerInfo>;
 type CheckerId = keyof typeof CHECKERS;
 
-export const maelstromCheckers: readonly CheckerName[] = [
-  { name: 'protocol', class: 'outcome' },
-  { name: 'answers', class: 'outcome' },
-  { name: 'history', class: 'client' },
-];
+export const maelstromCheckers: readonly CheckerName[] = Object.values(CHECKERS).map((checker) => ({
+  name: checker.name,
+  class: checker.class,
+}));
 
 export function inspectMaelstrom(settings: MaelstromSettings, moment: Moment): Inspection {
   const inspector = new Inspector(settings, moment);
-  const { observer, violations, unknowns } = inspector;
-  return { observer, violations, unknowns, goals: () => Object.fromEntries(inspector.goals) };
+  const { violations, unknowns } = inspector.collector;
+  return { observer: inspector.observer, violations, unknowns, goals: () => Object.fromEntries(inspector.goals) };
 }
 
 /** A campaign lists the goals that no run has reached, so users see which requests never succeed. */
@@ -55,8 +61,7 @@ function replyGoal(type: string): string {
 }
 
 class Inspector {
-  readonly violations: Violation[] = [];
-  readonly unknowns: Unknown[] = [];
+  readonly collector: ViolationCollector;
   readonly goals: Map<string, number>;
   private readonly settings: MaelstromSettings;
   private readonly moment: Moment;
@@ -74,6 +79,7 @@ class Inspector {
   constructor(settings: MaelstromSettings, moment: Moment) {
     this.settings = settings;
     this.moment = moment;
+    this.collector = new ViolationCollector(moment);
     this.goals = new Map(goalsOf(settings).map((goal) => [goal, 0]));
     this.history = new HistoryRecorder(WORKLOADS[settings.workloadName]);
     this.finalReads = new FinalReads(settings.workloadName);
@@ -158,7 +164,10 @@ class Inspector {
     const slow = this.finalWrites.failed();
     if (slow?.isAcknowledged === true) {
       const advice = 'Add --availability 0, so that clients always wait five seconds';
-      this.giveUp('answers', `nodes completed "${typeIn(slow.request)}" only after the client had given up. ${advice}`);
+      this.collector.giveUp(
+        CHECKERS.answers,
+        `nodes completed "${typeIn(slow.request)}" only after the client had given up. ${advice}`,
+      );
     }
     const recording = this.history.recording();
     const finding =
@@ -167,12 +176,8 @@ class Inspector {
       WORKLOADS[workloadName].mistakeInRun?.(recording.operations) ??
       null;
     if (finding === null) return;
-    if ('unknown' in finding) this.giveUp('history', finding.unknown);
+    if ('unknown' in finding) this.collector.giveUp(CHECKERS.history, finding.unknown);
     else this.report('history', withAdds(this.services.withOutdated(finding), recording.operations, this.services));
-  }
-
-  private giveUp(checker: CheckerId, reason: string): void {
-    this.unknowns.push({ checker, reason, event: this.moment.event, timeUs: this.moment.nowUs });
   }
 
   private silence(): Finding | null {
@@ -253,21 +258,8 @@ class Inspector {
     this.goals.set(goal, (this.goals.get(goal) ?? 0) + 1);
   }
 
-  /** Only the first violation of each checker counts. */
-  private report(checker: CheckerId, { clause, message, node = null, ...more }: Finding): void {
-    if (this.violations.some((violation) => violation.checker === checker)) return;
-    this.violations.push({
-      checker,
-      class: CHECKERS[checker].class,
-      clause,
-      signature: `${checker}/${clause}[${this.settings.workloadName}]`,
-      message,
-      source: CHECKERS[checker].source,
-      node,
-      event: this.moment.event,
-      timeUs: this.moment.nowUs,
-      ...more,
-    });
+  private report(checker: CheckerId, finding: Finding): void {
+    this.collector.report(CHECKERS[checker], { ...finding, kinds: [this.settings.workloadName] });
   }
 }
 

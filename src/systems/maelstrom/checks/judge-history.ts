@@ -1,11 +1,11 @@
 /** Judges the history of a run's clients with the model of its workload. */
-import { DEFAULT_BOUNDS } from '../../../history/judge/judge.ts';
+import type { Finding } from '../../../facts/violation-collector.ts';
 import type { Recording } from '../../../history/formats/recording.ts';
+import { DEFAULT_BOUNDS } from '../../../history/judge/judge.ts';
 import type { TransactionLevel } from '../../../history/transactions/transaction-levels.ts';
 import { judgeRecording } from '../../../history/verdicts/judge-recording.ts';
 import type { HistoryModelName } from '../../../history/verdicts/model-names.ts';
 import type { ShownOperation, Verdict } from '../../../history/verdicts/verdict.ts';
-import type { Finding } from './finding.ts';
 import type { MaelstromSettings } from '../vocabulary.ts';
 import { WORKLOADS } from '../workloads/workloads.ts';
 
@@ -57,9 +57,10 @@ function findingOf({ anomalies, counterexample }: Verdict, level: string | null)
           .flatMap(({ line, answerLine }) => [line, ...(answerLine === null ? [] : [answerLine])]);
   const what =
     first === undefined ? `No order of these operations is ${level ?? 'possible'}` : `${first.name}: ${first.text}`;
+  const key = counterexample?.key ?? null;
   return {
     clause: first?.name.replaceAll(' ', '-') ?? `not-${level ?? 'possible'}`,
-    message: `${what}${counterexample?.key === null || counterexample?.key === undefined ? '' : ` (key ${counterexample.key})`}.`,
+    message: `${what}${key === null ? '' : ` (key ${key})`}.`,
     evidence: operations.map(shown),
     involves: [...new Set(events)],
   };

@@ -1,7 +1,7 @@
 /** Remembers what the services have answered, so that a violation can name the answers that led to it. */
 import { getOrAdd } from '../../../base/maps.ts';
+import type { Finding } from '../../../facts/violation-collector.ts';
 import type { NodeId, RequestId } from '../../../protocol.ts';
-import type { Finding } from './finding.ts';
 import { nodeName } from '../names.ts';
 import type { ServiceAnswer } from '../vocabulary.ts';
 

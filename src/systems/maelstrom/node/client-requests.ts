@@ -1,12 +1,12 @@
 /** Remembers the requests that have reached nodes, and compares the answers that programs print with them. */
 import { getOrAdd } from '../../../base/maps.ts';
+import type { Finding } from '../../../facts/violation-collector.ts';
 import type { NodeId, RequestId } from '../../../protocol.ts';
 import { ERRORS } from '../errors.ts';
-import type { Finding } from '../checks/finding.ts';
-import { type Mistake, quoted, unaskedReply } from './mistake.ts';
 import { clientName, nodeName } from '../names.ts';
-import { typeIn } from './protocol-message.ts';
 import type { ClientCommand, PrintedAnswer } from '../vocabulary.ts';
+import { type Mistake, quoted, unaskedReply } from './mistake.ts';
+import { typeIn } from './protocol-message.ts';
 
 /** With these errors, a program says that it does not understand a request. No fault explains them. */
 const NOT_UNDERSTOOD: readonly unknown[] = [ERRORS['not-supported'].code, ERRORS['malformed-request'].code];

@@ -2,11 +2,11 @@
  * The interface of a workload: what clients request, which replies they accept, and how the operations are judged.
  * Types only.
  */
+import type { Finding } from '../../../facts/violation-collector.ts';
 import type { Data } from '../../../history/formats/data.ts';
 import type { RecordedOperation } from '../../../history/formats/recording.ts';
 import type { HistoryModelName } from '../../../history/verdicts/model-names.ts';
 import type { Draw } from '../../../kernel/choices.ts';
-import type { Finding } from '../checks/finding.ts';
 import type { JsonObject } from '../vocabulary.ts';
 
 export interface MaelstromWorkload {
