@@ -12,19 +12,8 @@ import type { NodeId } from '../protocol.ts';
 import { BySession } from './by-session.ts';
 import type { Facts } from './facts.ts';
 import { NodeBits } from './node-bits.ts';
+import { Prefixes } from './prefixes.ts';
 import type { Asked, ConfigurationView, JournalView, LogView, NodeView } from './views.ts';
-
-/** A log prefix that some node has had. It is identified by its last entry. */
-interface Prefix {
-  readonly term: number;
-  readonly hash: number;
-  /** The event in which it first appeared. */
-  readonly event: number;
-  /** The nodes that have ever had it on disk, as a set of `NodeBits`. */
-  holders: number;
-  /** Another prefix that ends at the same index. */
-  next: Prefix | undefined;
-}
 
 interface Committed {
   readonly term: number;
@@ -56,11 +45,7 @@ interface Placed {
 
 export class Ghosts implements Partial<Facts> {
   readonly name = 'ghosts';
-  /**
-   * All prefixes that any log has had, by the index of their last entry. Those of the same index form a
-   * linked list, oldest first.
-   */
-  private readonly prefixes: (Prefix | undefined)[] = [undefined];
+  private readonly prefixes = new Prefixes();
   /** The committed log, by index. It has a gap at the start if the cluster starts with a snapshot. */
   private readonly commits: (Committed | undefined)[] = [{ term: 0, prefixHash: 0, leaderTerm: 0, event: 0 }];
   /** The first leader of each term. */
@@ -94,22 +79,22 @@ export class Ghosts implements Partial<Facts> {
 
   /** The hash of the first known prefix that ends with an entry of `term` at `index`. */
   prefixHash(index: number, term: number): number | undefined {
-    return this.firstPrefix(index, term)?.hash;
+    return this.prefixes.first(index, term)?.hash;
   }
 
   /** The event in which that prefix first appeared. */
   prefixEvent(index: number, term: number): number | undefined {
-    return this.firstPrefix(index, term)?.event;
+    return this.prefixes.first(index, term)?.event;
   }
 
   /** The nodes that have ever had the prefix with this hash on disk. It ends at `index`. */
   holders(index: number, prefixHash: number): readonly NodeId[] {
-    return this.bits.nodesIn(this.holderBits(index, prefixHash));
+    return this.bits.nodesIn(this.prefixes.holderBits(index, prefixHash));
   }
 
   /** Whether `node` is one of these `holders`. */
   isHolder(node: NodeId, index: number, prefixHash: number): boolean {
-    return this.bits.has(this.holderBits(index, prefixHash), node);
+    return this.bits.has(this.prefixes.holderBits(index, prefixHash), node);
   }
 
   /** Whether `node` has ever had this prefix on disk, as log entries or as a snapshot. */
@@ -119,7 +104,7 @@ export class Ghosts implements Partial<Facts> {
 
   /** The number of `nodes` for which `hasHeld` is true. */
   countHeld(nodes: readonly NodeId[], index: number, prefixHash: number): number {
-    const holders = this.holderBits(index, prefixHash);
+    const holders = this.prefixes.holderBits(index, prefixHash);
     let count = 0;
     for (const node of nodes) if (this.bits.has(holders, node) || this.hadInSnapshot(node, index, prefixHash)) count++;
     return count;
@@ -258,7 +243,7 @@ export class Ghosts implements Partial<Facts> {
   }
 
   onAppend(_node: NodeView, index: number, term: number, prefixHash: number): void {
-    this.prefix(index, term, prefixHash);
+    this.prefixes.note(index, term, prefixHash, this.moment.event);
   }
 
   onApply(_node: NodeView, index: number, commandHash: number, stateHash: number): void {
@@ -270,7 +255,7 @@ export class Ghosts implements Partial<Facts> {
   }
 
   onDurableEntry(id: NodeId, index: number, term: number, prefixHash: number): void {
-    const prefix = this.prefix(index, term, prefixHash);
+    const prefix = this.prefixes.note(index, term, prefixHash, this.moment.event);
     prefix.holders = this.bits.with(prefix.holders, id);
   }
 
@@ -287,7 +272,7 @@ export class Ghosts implements Partial<Facts> {
     const base = log.firstIndex - 1;
     if (life > 1 || base <= this.committedIndex) return;
     const [term, prefixHash] = [log.termAt(base), log.prefixHashAt(base)];
-    this.prefix(base, term, prefixHash, 0);
+    this.prefixes.note(base, term, prefixHash, 0);
     this.commits[base] = { term, prefixHash, leaderTerm: currentTerm, event: 0 };
     if (configuration.index <= base) this.commitConfiguration(configuration);
   }
@@ -342,8 +327,8 @@ export class Ghosts implements Partial<Facts> {
       this.started.some(
         ({ log }) => index >= log.firstIndex && index <= log.lastIndex && log.termAt(index) === currentTerm,
       );
-    for (let index = lastIndex + 1; index < this.prefixes.length; index++) {
-      if (!isKnown(index)) this.prefixes[index] = without(this.prefixes[index], currentTerm);
+    for (let index = lastIndex + 1; index <= this.prefixes.lastIndex; index++) {
+      if (!isKnown(index)) this.prefixes.forget(index, currentTerm);
     }
   }
 
@@ -373,34 +358,4 @@ export class Ghosts implements Partial<Facts> {
   private hadInSnapshot(node: NodeId, index: number, prefixHash: number): boolean {
     return (this.snapshotOf[node] ?? -1) >= index && this.commits[index]?.prefixHash === prefixHash;
   }
-
-  private holderBits(index: number, prefixHash: number): number {
-    let prefix = this.prefixes[index];
-    while (prefix !== undefined && prefix.hash !== prefixHash) prefix = prefix.next;
-    return prefix === undefined ? 0 : prefix.holders;
-  }
-
-  private firstPrefix(index: number, term: number): Prefix | undefined {
-    let prefix = this.prefixes[index];
-    while (prefix !== undefined && prefix.term !== term) prefix = prefix.next;
-    return prefix;
-  }
-
-  private prefix(index: number, term: number, hash: number, event = this.moment.event): Prefix {
-    let last: Prefix | undefined;
-    for (let prefix = this.prefixes[index]; prefix !== undefined; prefix = prefix.next) {
-      if (prefix.hash === hash && prefix.term === term) return prefix;
-      last = prefix;
-    }
-    const added: Prefix = { term, hash, event, holders: 0, next: undefined };
-    if (last === undefined) this.prefixes[index] = added;
-    else last.next = added;
-    return added;
-  }
-}
-
-function without(prefix: Prefix | undefined, term: number): Prefix | undefined {
-  if (prefix === undefined) return undefined;
-  prefix.next = without(prefix.next, term);
-  return prefix.term === term ? prefix.next : prefix;
 }
