@@ -1,18 +1,18 @@
 /**
  * Compares the events per second of two versions: the default profile on one thread, with all checkers. First, both
  * run the plans of the older version, and then each runs its own. The versions run alternately, each in its own
- * process. New processes are started several times, because the compiler of V8 does not produce equally fast code each
- * time. The arguments are the folders of the compiled versions, the older one first.
+ * process. A new pair of processes is started ten times, because the compiler of V8 does not produce equally fast code
+ * each time. The arguments are the folders of the compiled versions, the older one first.
  */
 import { MeasuredVersion, median, type Plans } from '../support/measured-version.ts';
 
-const PROCESSES = 5;
+const PAIRS = 10;
 const ROUNDS = 41;
 const SEEDS = 15;
 
 const [older = '', newer = ''] = process.argv.slice(2);
 const ratios: { readonly [plans in Plans]: number[] } = { older: [], own: [] };
-for (let attempt = 1; attempt <= PROCESSES; attempt++) {
+for (let attempt = 1; attempt <= PAIRS; attempt++) {
   const versions = [new MeasuredVersion(older, older), new MeasuredVersion(newer, older)] as const;
   for (const plans of ['older', 'own'] as const) {
     await Promise.all(versions.map((version) => version.warmUp(plans)));
@@ -20,7 +20,7 @@ for (let attempt = 1; attempt <= PROCESSES; attempt++) {
   }
   for (const version of versions) version.stop();
 }
-print(`events per second, new/old, median of ${PROCESSES}:`);
+print(`events per second, new/old, median of ${PAIRS} pairs:`);
 print(`  the same plans: ${median(ratios.older).toFixed(2)}`);
 print(`  each version with its own plans: ${median(ratios.own).toFixed(2)}`);
 

@@ -68,7 +68,7 @@ export class MeasuredVersion {
 
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((one, other) => one - other);
-  return sorted[(sorted.length - 1) >> 1] ?? NaN;
+  return ((sorted[(sorted.length - 1) >> 1] ?? NaN) + (sorted[sorted.length >> 1] ?? NaN)) / 2;
 }
 
 export function geometricMean(values: readonly number[]): number {

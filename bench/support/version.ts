@@ -112,13 +112,11 @@ function elapsedSeconds(): number {
   return performance.now() / 1000;
 }
 
-/**
- * Runs are made through the entry of the package, as users make them. The first versions have the files of `run/` in
- * `fuzz/`.
- */
+/** Runs are made through the entry of the package, as users make them. It does not export `drawCase`. */
 async function load(from: string): Promise<Version> {
-  const runs = existsSync(join(from, 'run', 'run.js')) ? 'run' : 'fuzz';
-  const files = [join(runs, 'swarm.js'), 'index.js'];
+  const places = ['run/plans/swarm.js', 'run/swarm.js', 'fuzz/swarm.js'];
+  const swarm = places.find((file) => existsSync(join(from, file)));
+  const files = [present(swarm, `${from} has none of the files ${places.join(', ')}`), 'index.js'];
   const modules = await Promise.all(
     files.map((file) => import(pathToFileURL(join(from, file)).href) as Promise<object>),
   );
