@@ -18,8 +18,9 @@ import { raftSystem } from '../src/systems/raft/system.ts';
 const STOP_AT: CheckerClass = 'outcome';
 /** The mutants that the default profile finds least often. */
 const HARD =
-  'two-pending,commit-prior-term,prevote-term-silent,stale-nack,prev0-accept,async-append-aba,truncate-front,learner-wont-vote,' +
-  'snap-backwards,snap-chunk-stuck,session-autocreate,lease-drift,lease-no-stickiness,single-no-term-commit';
+  'two-pending,commit-prior-term,prevote-term-silent,stale-nack,prev0-accept,async-append-aba,' +
+  'truncate-front,learner-wont-vote,snap-backwards,snap-chunk-stuck,' +
+  'session-autocreate,lease-drift,lease-no-stickiness,single-no-term-commit';
 
 const mutants = (process.env['MUTANTS'] ?? HARD).split(',');
 const trials = Number(process.env['TRIALS'] ?? 5);
@@ -38,7 +39,8 @@ print(
     'medians, and all trials (? not found)',
 );
 print(
-  `${'mutant'.padEnd(24)}${'plain Mevents'.padStart(14)}${'guided'.padStart(9)}${'plain runs'.padStart(12)}${'guided'.padStart(9)}`,
+  `${'mutant'.padEnd(24)}${'plain Mevents'.padStart(14)}${'guided'.padStart(9)}` +
+    `${'plain runs'.padStart(12)}${'guided'.padStart(9)}`,
 );
 for (const mutant of mutants) {
   const plain = repeat((from) => searchPlain(mutant, from));

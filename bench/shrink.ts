@@ -56,7 +56,8 @@ const pool = new WorkerPool(CASES, { jobs, source: null, warn: print });
 const rows: Row[] = [];
 print(
   `${'mutant'.padEnd(25)}${'seed'.padStart(5)}   ${'events'.padEnd(16)}${'nodes'.padStart(6)}${'faults'.padStart(8)}` +
-    `${'operations'.padStart(12)}${'decisions'.padStart(11)}${'in all'.padStart(8)}${'attempts'.padStart(10)}${'seconds'.padStart(9)}`,
+    `${'operations'.padStart(12)}${'decisions'.padStart(11)}${'in all'.padStart(8)}` +
+    `${'attempts'.padStart(10)}${'seconds'.padStart(9)}`,
 );
 try {
   for (const mutant of mutants) {
@@ -64,7 +65,7 @@ try {
     for (let nth = 0; nth < seedsOfEach; nth++) {
       const failing = firstDamage(mutant, from);
       if (failing === null) {
-        print(`${mutant.padEnd(25)} no harm within ${MOST_SEEDS} seeds`);
+        print(`${mutant.padEnd(25)} no damage within ${MOST_SEEDS} seeds`);
         break;
       }
       from = failing.seed + 1;
@@ -132,8 +133,9 @@ function tell({ mutant, seed, result, seconds, replays: again, plays: scripted }
   const events = `${before?.events ?? 0} → ${after?.events ?? 0}`;
   print(
     `${mutant.padEnd(25)}${String(seed).padStart(5)}   ${events.padEnd(16)}${String(after?.nodes).padStart(6)}` +
-      `${String(after?.faults).padStart(8)}${String(after?.operations).padStart(12)}${String(after?.decisions).padStart(11)}` +
-      `${String(sizeOfAll(result)).padStart(8)}${String(result.attempts).padStart(10)}${seconds.toFixed(1).padStart(9)}` +
+      `${String(after?.faults).padStart(8)}${String(after?.operations).padStart(12)}` +
+      `${String(after?.decisions).padStart(11)}${String(sizeOfAll(result)).padStart(8)}` +
+      `${String(result.attempts).padStart(10)}${seconds.toFixed(1).padStart(9)}` +
       `${again ? '' : '  DOES NOT REPLAY'}${scripted ? '' : '  NO SCRIPT'}${result.complete ? '' : '  unfinished'}`,
   );
 }
@@ -159,7 +161,8 @@ function summary(): void {
  */
 async function besideHandMade(): Promise<void> {
   print(
-    `\n${'mutant'.padEnd(25)}${'shrunk'.padStart(8)}${'by hand'.padStart(9)}${'without deliveries'.padStart(20)}   script`,
+    `\n${'mutant'.padEnd(25)}${'shrunk'.padStart(8)}${'by hand'.padStart(9)}` +
+      `${'without deliveries'.padStart(20)}   script`,
   );
   for (const [mutant, name] of HAND_MADE) {
     const row = rows.find((each) => each.mutant === mutant);

@@ -25,7 +25,8 @@ const rows: Row[] = [];
 
 print(`${trials} trials of up to ${SEEDS} seeds; medians, the older version first`);
 print(
-  `${'mutant'.padEnd(26)}${'events'.padStart(22)}${'ratio'.padStart(7)}${'processor ms'.padStart(18)}${'ratio'.padStart(7)}`,
+  `${'mutant'.padEnd(26)}${'events'.padStart(22)}${'ratio'.padStart(7)}` +
+    `${'processor ms'.padStart(18)}${'ratio'.padStart(7)}`,
 );
 await Promise.all(Array.from({ length: Math.max(1, availableParallelism()) }, work));
 print(

@@ -45,9 +45,8 @@ function compare(library: string): void {
     milliseconds.push(perMinute);
   }
   print(
-    `${library}: ${Math.round(median(rates)).toLocaleString('en')} events/s, ratio ${median(ratios).toFixed(2)}; 60 virtual seconds of three nodes take ${Math.round(
-      median(milliseconds),
-    )} ms`,
+    `${library}: ${Math.round(median(rates)).toLocaleString('en')} events/s, ratio ${median(ratios).toFixed(2)}; ` +
+      `60 virtual seconds of three nodes take ${Math.round(median(milliseconds))} ms`,
   );
 }
 

@@ -109,9 +109,8 @@ function writeTransactions(count: number, add: (text: string) => void): void {
         return [key, isRead ? null : started * 10 + step] as const;
       });
       waiting.set(process, { steps, result: null });
-      text +=
-        `{:type :invoke, :f :txn, :process ${process}, ` +
-        `:value [${steps.map(([key, value]) => (value === null ? `[:r ${key} nil]` : `[:append ${key} ${value}]`)).join(' ')}]}\n`;
+      const written = steps.map(([key, value]) => (value === null ? `[:r ${key} nil]` : `[:append ${key} ${value}]`));
+      text += `{:type :invoke, :f :txn, :process ${process}, :value [${written.join(' ')}]}\n`;
     } else if (transaction.result === null) {
       transaction.result = transaction.steps
         .map(([key, value]) => {

@@ -39,8 +39,11 @@ export function tellerOf(listeners: readonly Listener[], onThrow: OnThrow): Tell
   );
   if (known !== undefined) return new known.Generated(listeners, onThrow);
   try {
-    // eslint-disable-next-line no-restricted-globals, @typescript-eslint/no-implied-eval, @typescript-eslint/no-unsafe-call, @typescript-eslint/no-unsafe-type-assertion -- The source contains no text of a user or a case.
+    /* eslint-disable no-restricted-globals, @typescript-eslint/no-implied-eval,
+       @typescript-eslint/no-unsafe-call, @typescript-eslint/no-unsafe-type-assertion
+       -- The source contains no text of a user or a case. */
     classes.push({ kinds, Generated: new Function(sourceOf(listeners))() as TellerClass });
+    /* eslint-enable */
   } catch (error) {
     if (!(error instanceof EvalError)) throw error;
     classes = null;

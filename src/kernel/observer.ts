@@ -1,5 +1,5 @@
 /**
- * The interface for observers. They are told everything that the world does, at once; facts for checkers,
+ * The interface for observers. They learn everything that the world does, at once; facts for checkers,
  * coverage, traces and histories are all made from these calls. An observer changes neither the world nor a
  * node, and draws no random numbers. Every method is optional, and the simulator calls only those that exist.
  */

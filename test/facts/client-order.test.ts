@@ -16,7 +16,7 @@ test('operations that overlap may complete in any order', () => {
   expect(history.violations).toEqual([]);
 });
 
-test('an operation that was invoked after another had completed is not below it, though a read may be level with it', () => {
+test('an operation invoked after another one has completed has a higher index; a read may have the same', () => {
   const history = new History([LinearizabilityOnline]);
   const [write, later] = [asks(), asks({ client: 2, ...read })];
   history.checks.facts.onInvoked(write);

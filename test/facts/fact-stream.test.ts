@@ -19,7 +19,7 @@ function streamOf(listeners: readonly NamedListener[]) {
   return { facts: stream.facts, stream, thrown };
 }
 
-test('listeners can be plain objects or instances of classes, and get a fact in the order in which they were added', () => {
+test('plain objects and instances of classes get a fact in the order in which they were added', () => {
   const counter = new Counter();
   const seen: string[] = [];
   const look = (name: string) => ({ name, onHeal: () => seen.push(`${name} ${counter.heals}`) });
@@ -79,7 +79,7 @@ test.each([undefined, null, false])('a member that is %s is not called', (onHeal
   expect(thrown).toEqual([]);
 });
 
-test('an error is reported with the owner of the listener that threw it, even if two owners have added the same one', () => {
+test('an error is reported with the owner of its listener, even if two owners have added the same one', () => {
   const { facts, stream, thrown } = streamOf([new Counter()]);
   const broken = {
     onHeal() {

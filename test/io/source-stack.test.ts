@@ -64,7 +64,8 @@ test('the error of a worker thread names our source', async () => {
 });
 
 test('Node.js finds the source maps of the package', () => {
-  const script = `import { defineConsensusSystem } from '${packageUrl('dist/index.js').href}'; defineConsensusSystem({});`;
+  const { href } = packageUrl('dist/index.js');
+  const script = `import { defineConsensusSystem } from '${href}'; defineConsensusSystem({});`;
   expect(framesOf(node(MAPS, written('user.mjs', script)).stderr).at(-1)).toMatch(
     /^src\/consensus\/define\.ts: checkersOf\(contract\)/,
   );

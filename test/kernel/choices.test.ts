@@ -102,7 +102,7 @@ describe('seeded choices', () => {
     },
   );
 
-  test('latencies without a tail lie around the median; a tail comes as often as it is set, and each doubling half as often', () => {
+  test('latencies lie around the median; a tail is as frequent as set, and each doubling half as frequent', () => {
     const plain = delays(new SeededChoices('a'), 2000);
     expect(Math.max(...plain)).toBeLessThanOrEqual(1900);
     expect(plain.filter((us) => us < 1000).length / 2000).toBeCloseTo(0.5, 1);
@@ -178,7 +178,7 @@ describe('calm choices', () => {
     expect([calm.wakeUp(), new SeededChoices('a').wakeUp()]).toEqual([false, false]);
   });
 
-  test('reseeded are calm no longer: what follows is drawn from the seed, also of subjects that were spoken of before', () => {
+  test('draw from the new seed after a reseed, also for subjects that were used before', () => {
     const choices = new CalmChoices([2, 5, 7]);
     const before = everySubject(choices);
     expect(before()).toEqual(everySubject(new CalmChoices([2, 5, 7]))());
@@ -335,8 +335,8 @@ function record(testCase: Case): { readonly table: ReadonlyMap<string, Json>; re
 }
 
 describe('what a run is made of', () => {
-  test('a fault that is taken away leaves the luck of the other subjects as it was', () => {
-    // Node 3 is cut off, or not; the clients of nodes 1 and 2 have the same operations and the same luck.
+  test('a fault that is taken away leaves the decisions of the other subjects as they were', () => {
+    // Node 3 is cut off, or not; the clients of nodes 1 and 2 have the same operations and decisions.
     const operations = (lines: readonly string[], client: number): readonly string[] =>
       lines
         .filter((line) => line.includes(`invoked ${client}/`))
@@ -368,7 +368,7 @@ describe('what a run is made of', () => {
   });
 });
 
-describe('other luck from an event on', () => {
+describe('another seed from an event on', () => {
   const atEvent = 200;
   const reseeded = (seed: string): ReturnType<typeof chronicle> =>
     chronicle(registerCase({}, { reseed: [{ atEvent, seed }] }));
@@ -402,15 +402,15 @@ describe('other luck from an event on', () => {
     expect(reseeded('x').outcome.digest).not.toBe(reseeded('y').outcome.digest);
   });
 
-  test('changes only what follows in a run that is calm, or that a table tells, and is drawn like any other luck', () => {
+  test('changes only later decisions of a calm or recorded run, and draws them like any others', () => {
     const { table } = record(registerCase());
     const overrides = Object.fromEntries(table);
-    const told = (luck: Partial<Case['choices']>): readonly string[] =>
-      chronicle(registerCase({}, { overrides, ...luck })).lines;
+    const linesOf = (choices: Partial<Case['choices']>): readonly string[] =>
+      chronicle(registerCase({}, { overrides, ...choices })).lines;
     const other = reseeded('x').lines;
     for (const fallback of ['calm', 'seeded'] as const) {
-      expect(told({ fallback })).toEqual(chronicle(registerCase()).lines);
-      expect(told({ fallback, reseed: [{ atEvent, seed: 'x' }] })).toEqual(other);
+      expect(linesOf({ fallback })).toEqual(chronicle(registerCase()).lines);
+      expect(linesOf({ fallback, reseed: [{ atEvent, seed: 'x' }] })).toEqual(other);
     }
     const calm = registerCase({}, { fallback: 'calm' });
     const shaken = chronicle(registerCase({}, { fallback: 'calm', reseed: [{ atEvent, seed: 'x' }] })).lines;
@@ -419,7 +419,7 @@ describe('other luck from an event on', () => {
     expect(same).toBeGreaterThan(50);
   });
 
-  test('that is the same luck changes nothing but what was drawn before', () => {
+  test('that is the same seed changes nothing but what was drawn before', () => {
     expect(chronicle(registerCase({}, { reseed: [{ atEvent: 1, seed: registerPlan.seed }] })).lines[0]).toBe(
       '0 phase chaos',
     );

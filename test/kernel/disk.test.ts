@@ -21,7 +21,7 @@ function write(...delta: readonly string[]): Write {
 }
 
 /** What a disk's decisions come out as, from their ordinal and their input. */
-interface Luck {
+interface Decided {
   readonly syncTime: (ordinal: number) => number;
   readonly survivors: (ordinal: number, unsynced: number) => number;
   readonly torn: (ordinal: number, ppm: number) => boolean;
@@ -31,7 +31,7 @@ interface Luck {
 }
 
 /** Decisions that are not given are idle, and damage strikes the oldest record. */
-function luck({ syncTime: time, survivors, torn, missing, damaged = () => 0 }: Partial<Luck> = {}): Chooser {
+function chooser({ syncTime: time, survivors, torn, missing, damaged = () => 0 }: Partial<Decided> = {}): Chooser {
   const given = new Map<unknown, ((ordinal: number, input: never) => unknown) | undefined>([
     [syncTime, time],
     [survivingRecords, survivors],
@@ -55,7 +55,7 @@ function deltas(writes: readonly PendingWrite[] | undefined): readonly (readonly
 
 describe('a disk', () => {
   test('makes durable with one sync all that was written before it began, and the rest with the next', () => {
-    const disk = new Disk(1, [], settings, luck());
+    const disk = new Disk(1, [], settings, chooser());
     expect(disk.persist(write('a'), 0, 1)).toBe(10);
     expect(disk.persist(write('b'), 3, 1)).toBeUndefined();
     expect(disk.persist(write('c'), 4, 1)).toBeUndefined();
@@ -71,7 +71,7 @@ describe('a disk', () => {
   });
 
   test('takes an empty write for a barrier: durable at once if nothing is pending, else with what is', () => {
-    const disk = new Disk(1, ['old'], settings, luck());
+    const disk = new Disk(1, ['old'], settings, chooser());
     expect(disk.isSettled).toBe(true);
     disk.persist(write('a'), 0, 1);
     expect(disk.isSettled).toBe(false);
@@ -80,7 +80,7 @@ describe('a disk', () => {
   });
 
   test('lets a barrier behind an unsynced record wait for that record', () => {
-    const disk = new Disk(1, [], settings, luck());
+    const disk = new Disk(1, [], settings, chooser());
     disk.persist(write('a'), 0, 1);
     disk.persist(write('b'), 1, 1);
     disk.persist(write(), 2, 1);
@@ -92,7 +92,7 @@ describe('a disk', () => {
 
   test('keeps what is durable through a crash, and of the rest a prefix', () => {
     for (const survivors of [0, 1, 2]) {
-      const disk = new Disk(1, ['old'], settings, luck({ survivors: () => survivors }));
+      const disk = new Disk(1, ['old'], settings, chooser({ survivors: () => survivors }));
       disk.persist(write('a', 'b'), 0, 1);
       expect(disk.crash()).toEqual({ unsynced: 2, kept: survivors, torn: false });
       expect(disk.contents()).toEqual(['old', 'a', 'b'].slice(0, 1 + survivors));
@@ -102,7 +102,7 @@ describe('a disk', () => {
   });
 
   test('can lose an unsynced record and keep later ones, which do not count', () => {
-    const disk = new Disk(1, ['old'], settings, luck({ survivors: () => 4, missing: () => 2 }));
+    const disk = new Disk(1, ['old'], settings, chooser({ survivors: () => 4, missing: () => 2 }));
     disk.persist(write('a', 'b', 'c', 'd'), 0, 1);
     expect(disk.crash()).toEqual({ unsynced: 4, kept: 1, torn: true });
     expect(disk.contents()).toEqual(['old', 'a', TORN, 'c', 'd']);
@@ -112,7 +112,7 @@ describe('a disk', () => {
   });
 
   test('leaves the first record that a crash did not keep torn, until a node has come up on it', () => {
-    const disk = new Disk(1, ['old'], settings, luck({ survivors: () => 1, torn: () => true }));
+    const disk = new Disk(1, ['old'], settings, chooser({ survivors: () => 1, torn: () => true }));
     disk.persist(write('a', 'b', 'c'), 0, 1);
     expect(disk.crash()).toEqual({ unsynced: 3, kept: 1, torn: true });
     expect(disk.contents()).toEqual(['old', 'a', TORN]);
@@ -122,14 +122,14 @@ describe('a disk', () => {
   });
 
   test('tears nothing where a crash has kept all', () => {
-    const disk = new Disk(1, [], settings, luck({ torn: () => true }));
+    const disk = new Disk(1, [], settings, chooser({ torn: () => true }));
     disk.persist(write('a'), 0, 1);
     expect(disk.crash()).toEqual({ unsynced: 1, kept: 1, torn: false });
     expect(disk.crash()).toEqual({ unsynced: 1, kept: 1, torn: false });
   });
 
   test('forgets its sync in a crash: the entry in the queue is stale, even at the time of another sync', () => {
-    const disk = new Disk(1, [], settings, luck());
+    const disk = new Disk(1, [], settings, chooser());
     expect(disk.persist(write('a'), 0, 1)).toBe(10);
     disk.crash();
     disk.repair();
@@ -140,7 +140,7 @@ describe('a disk', () => {
   });
 
   test('ends a postponed sync later', () => {
-    const disk = new Disk(1, [], settings, luck());
+    const disk = new Disk(1, [], settings, chooser());
     disk.persist(write('a'), 0, 1);
     expect(disk.postpone(9)).toBe(false);
     expect(disk.postpone(10)).toBe(true);
@@ -150,13 +150,13 @@ describe('a disk', () => {
   });
 
   test('syncs as much longer as it is slowed', () => {
-    const disk = new Disk(1, [], settings, luck());
+    const disk = new Disk(1, [], settings, chooser());
     disk.extraUs = 7;
     expect(disk.persist(write('a'), 0, 1)).toBe(17);
   });
 
   test('holds a sync that a stall keeps from ending until it is let go, and knows what had caused it', () => {
-    const disk = new Disk(1, [], settings, luck());
+    const disk = new Disk(1, [], settings, chooser());
     disk.persist(write('a'), 0, 1);
     expect(disk.hold(9, 3)).toBe(false);
     expect(disk.hold(10, 3)).toBe(true);
@@ -168,7 +168,7 @@ describe('a disk', () => {
   });
 
   test('forgets in a crash the sync that it held', () => {
-    const disk = new Disk(1, [], settings, luck({ survivors: () => 0 }));
+    const disk = new Disk(1, [], settings, chooser({ survivors: () => 0 }));
     disk.persist(write('a'), 0, 1);
     disk.hold(10, 3);
     expect(disk.crash()).toEqual({ unsynced: 1, kept: 0, torn: false });
@@ -185,7 +185,7 @@ describe('a disk', () => {
       1,
       [],
       { ...settings, tornPpm: 0 },
-      luck({
+      chooser({
         survivors: (ordinal, unsynced) => {
           asked.push(`survivors ${ordinal} ${unsynced}`);
           return 0;
@@ -219,7 +219,7 @@ function synced(disk: Disk, fromUs: number, ...records: readonly string[]): void
 
 describe('a disk that lies', () => {
   test('says that all is durable, and has lost it after the next crash, with all that was written later', () => {
-    const disk = new Disk(1, ['old'], settings, luck());
+    const disk = new Disk(1, ['old'], settings, chooser());
     disk.lies = 1;
     synced(disk, 0, 'a', 'b');
     expect(disk.durableLength).toBe(3);
@@ -233,7 +233,7 @@ describe('a disk that lies', () => {
   });
 
   test('has lost nothing if a true sync came before the crash', () => {
-    const disk = new Disk(1, [], settings, luck({ survivors: () => 0 }));
+    const disk = new Disk(1, [], settings, chooser({ survivors: () => 0 }));
     disk.lies = 1;
     synced(disk, 0, 'a', 'b');
     disk.lies = 0;
@@ -244,7 +244,7 @@ describe('a disk that lies', () => {
   });
 
   test('drops nothing for a record that is not durable in truth', () => {
-    const disk = new Disk(1, ['old'], settings, luck(), { supersedes });
+    const disk = new Disk(1, ['old'], settings, chooser(), { supersedes });
     disk.lies = 1;
     synced(disk, 0, 'a', '!b');
     disk.crash();
@@ -261,7 +261,7 @@ describe('a disk that lies', () => {
 describe('damage', () => {
   test('strikes one of the durable records, which is read back as damaged and having been synced', () => {
     for (const record of [0, 1]) {
-      const disk = new Disk(1, ['a', 'b'], settings, luck({ damaged: () => record }));
+      const disk = new Disk(1, ['a', 'b'], settings, chooser({ damaged: () => record }));
       disk.persist(write('c'), 0, 1);
       expect(disk.rot()).toBe(record + 1);
       expect(disk.contents()).toEqual((['a', 'b', 'c'] as readonly unknown[]).with(record, ROTTEN));
@@ -274,7 +274,7 @@ describe('damage', () => {
       1,
       [],
       settings,
-      luck({
+      chooser({
         damaged: (ordinal, records) => {
           asked.push([ordinal, records]);
           return 9;
@@ -295,15 +295,15 @@ describe('damage', () => {
     ]);
   });
 
-  test('of a record that is superseded later does no harm', () => {
-    const disk = new Disk(1, ['a', 'b'], settings, luck(), { supersedes });
+  test('of a record that is superseded later has no effect', () => {
+    const disk = new Disk(1, ['a', 'b'], settings, chooser(), { supersedes });
     disk.rot();
     synced(disk, 0, '!c');
     expect(disk.contents()).toEqual(['!c']);
   });
 
   test('that takes the whole disk leaves an empty one, which works', () => {
-    const disk = new Disk(1, ['a'], settings, luck(), { supersedes });
+    const disk = new Disk(1, ['a'], settings, chooser(), { supersedes });
     synced(disk, 0, '!b', 'c');
     disk.crash();
     disk.lose();
@@ -330,7 +330,7 @@ describe('whatever is written and whenever it crashes', () => {
         1,
         [],
         settings,
-        luck({ survivors: () => survivors, torn: () => tear, syncTime: (ordinal) => 1 + (ordinal % 7) }),
+        chooser({ survivors: () => survivors, torn: () => tear, syncTime: (ordinal) => 1 + (ordinal % 7) }),
       );
       let nowUs = 0;
       let dueUs: number[] = [];
@@ -389,8 +389,8 @@ describe('whatever is written and whenever it crashes', () => {
 });
 
 describe('a record that supersedes those before it', () => {
-  function diskOf(nodeRandom: Partial<Luck> = {}, initial: readonly string[] = []): Disk {
-    return new Disk(1, initial, settings, luck(nodeRandom), { supersedes });
+  function diskOf(nodeRandom: Partial<Decided> = {}, initial: readonly string[] = []): Disk {
+    return new Disk(1, initial, settings, chooser(nodeRandom), { supersedes });
   }
 
   test('lets the disk drop them once it is durable, and not before', () => {
@@ -459,7 +459,7 @@ describe('a record that supersedes those before it', () => {
     (steps) => {
       let survivors = 0;
       const chances = { survivors: () => survivors, torn: () => survivors % 2 === 0, syncTime: () => 5 };
-      const naive = new Disk(1, ['r0', '!r1', 'r2'], settings, luck(chances));
+      const naive = new Disk(1, ['r0', '!r1', 'r2'], settings, chooser(chances));
       const disk = diskOf(chances, ['r0', '!r1', 'r2']);
       /** How long each was when its node booted. */
       let naiveBase = 0;

@@ -628,7 +628,7 @@ describe('what has happened to a disk', () => {
     expect(find('4100 booted 1')[0]).toContain('[{"type":"damaged","synced":true},"b","b","b"');
   });
 
-  test('draws from a stream of its own: the luck of the disk is otherwise as it was', () => {
+  test('draws from a stream of its own: the other decisions of the disk stay the same', () => {
     const disk = { sync: { minUs: 10, medianUs: 500, tailPpm: 0, maxUs: 1000 }, tornPpm: 500_000 };
     const seeded = (faults: readonly Fault[]): readonly string[] =>
       play(scribe, { ...short, disk, faults }, { choices: new SeededChoices('a') }).find('durable 1');

@@ -13,11 +13,11 @@ interface Talk {
   readonly asked?: string[];
 }
 
-/** Node 1 sends node 2 a message at each of these times, in a world of luck unless all is calm. */
+/** Node 1 sends node 2 a message at each of these times, with random decisions if there is a seed. */
 function talk(times: readonly number[], { network = {}, faults = [], seed, asked }: Talk = {}): Played {
   const sends: Fault[] = times.map((at, i) => ({ at, type: 'request', node: 1, command: `m${i}` }));
-  const luck: Choices = seed === undefined ? new CalmChoices([1, 2]) : new SeededChoices(seed);
-  const choices = asked === undefined ? luck : listing(luck, asked);
+  const drawn: Choices = seed === undefined ? new CalmChoices([1, 2]) : new SeededChoices(seed);
+  const choices = asked === undefined ? drawn : listing(drawn, asked);
   return play(
     {
       step: (_id, event) =>

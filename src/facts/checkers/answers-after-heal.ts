@@ -50,13 +50,14 @@ export class AnswersAfterHeal implements Checker {
     if (!calm || first === undefined || !canServe(ghosts)) return;
     const [{ client, kind, way }, { event, sentUs }] = first;
     if (moment.nowUs - sentUs < this.limitUs) return;
+    const sender = client === PROBE ? 'The probe' : `Client ${client ?? 'nobody'}`;
     report({
       checker: this,
       clause: 'no-answer',
       kinds: [way === 'log' ? kind : `${way} ${kind}`],
-      message: `${client === PROBE ? 'The probe' : `Client ${client ?? 'nobody'}`} sent a request after all faults had ended, and repeated it for ${
-        (moment.nowUs - sentUs) / 1000
-      } ms. It got no answer.`,
+      message:
+        `${sender} sent a request after all faults had ended, ` +
+        `and repeated it for ${(moment.nowUs - sentUs) / 1000} ms. It got no answer.`,
       source: 'Raft §5.4.3, §8',
       involves: known(event),
       awaitedSince: event,

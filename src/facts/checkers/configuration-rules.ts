@@ -27,9 +27,8 @@ export class ConfigurationRules implements Checker {
       'not-the-newest-in-the-log',
       'configuration',
       'dissertation §4.1',
-      `Node ${id} uses the configuration at index ${used.index} (voters ${inWords(used)}), but the newest one in its log is at index ${
-        configuration.index
-      } (voters ${inWords(configuration)}).`,
+      `Node ${id} uses the configuration at index ${used.index} (voters ${inWords(used)}), ` +
+        `but the newest one in its log is at index ${configuration.index} (voters ${inWords(configuration)}).`,
     );
   }
 

@@ -55,9 +55,9 @@ export class NoAcknowledgedWriteLost implements Checker {
       checker: this,
       clause: 'lost-at-the-end',
       kinds: ['end'],
-      message: `Clients received answers for operations up to index ${this.highest}, but at the end of the run nodes ${lacking.join(
-        ', ',
-      )} lack the entry that was committed there, so no majority can have it.`,
+      message:
+        `Clients received answers for operations up to index ${this.highest}, but at the end of the run ` +
+        `nodes ${lacking.join(', ')} lack the entry that was committed there, so no majority can have it.`,
       source: 'Raft §5.4',
       involves: known(ghosts.committed(this.highest)?.event),
     });

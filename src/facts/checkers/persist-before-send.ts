@@ -47,9 +47,8 @@ export class PersistBeforeSend implements Checker {
       node,
       'vote-not-durable',
       'grant',
-      `Node ${node.id} sent its vote for node ${candidate} in term ${
-        term
-      } before it was on disk (the vote is record ${position} of its journal, of which ${journal.durableLength} were durable).`,
+      `Node ${node.id} sent its vote for node ${candidate} in term ${term} before it was on disk ` +
+        `(the vote is record ${position} of its journal, of which ${journal.durableLength} were durable).`,
     );
   }
 

@@ -41,9 +41,9 @@ export class RoleChanges implements Checker {
         node,
         'stepped-down-with-a-quorum',
         role,
-        `Node ${id}, the leader of term ${fromTerm}, became a ${role} of the same term (${currentTerm}). It had heard from a majority ${
-          withoutQuorumUs / 1000
-        } ms before, but CheckQuorum waits for ${this.checkQuorumUs / 1000} ms.`,
+        `Node ${id}, the leader of term ${fromTerm}, became a ${role} of the same term (${currentTerm}). ` +
+          `It had heard from a majority ${withoutQuorumUs / 1000} ms before, ` +
+          `but CheckQuorum waits for ${this.checkQuorumUs / 1000} ms.`,
       );
     }
   }

@@ -12,7 +12,7 @@ test('nodes that commit the same log at different times are fine', () => {
   expect(history.violations).toEqual([]);
 });
 
-test('a commit index that restarts low after a crash is fine, and so is an entry that the crash took from memory', () => {
+test('a crash may lower the commit index, and may remove an entry from memory', () => {
   const history = new History([CommittedIsForEver]);
   const a = history.node(1, [1, 2, 2]);
   history.commit(a, 3);

@@ -5,7 +5,7 @@ import { asks, History } from '../../support/history.ts';
 
 const once = asks({ session: 3, sequence: 1 });
 
-test('a command of a session takes effect on all nodes at one index, and a repetition without effect is answered the same', () => {
+test('a command of a session takes effect at one index on all nodes, and a repetition gets the same answer', () => {
   const history = new History([ExactlyOnce, DefiniteAnswers]);
   const [a, b] = [history.node(1), history.node(2)];
   for (const node of [a, b]) {

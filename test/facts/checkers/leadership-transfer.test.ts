@@ -40,7 +40,7 @@ test("a leader that gives up its lead to one that can't win is found", () => {
   expect(all.history.violations[0]?.message).toContain('lacks entries that are committed (up to index 2)');
 });
 
-test('what a leader appends after it has asked is not held against it: a joint configuration comes to its end by itself', () => {
+test('a leader may append after it has asked, because a joint configuration ends by itself', () => {
   const all = cluster(2);
   all.history.checks.facts.onTakeOverAsked(all.leader, 2);
   all.history.append(all.leader, 1);

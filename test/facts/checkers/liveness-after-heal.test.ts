@@ -59,11 +59,11 @@ test.each<[string, (leader: FakeNode, other: FakeNode, history: History) => void
     'nodes-differ[end]',
     (leader, _other, history) => history.checks.facts.onAcknowledged(leader, 3, true, asks(), null),
   ],
-])('%s is what is missing', (clause, harm) => {
+])('%s is what is missing', (clause, disturb) => {
   const { history, nodes, leader } = recovered();
   const other = nodes[1];
   if (other === undefined) throw new Error('no second node');
-  harm(leader, other, history);
+  disturb(leader, other, history);
   history.nowUs = 1000;
   expect(history.checks.settled()).toBe(false);
   history.checks.facts.onEnd(nodes, true);
@@ -81,7 +81,7 @@ test.each(['read', 'write'] as const)('a %s that never succeeds is what is missi
 });
 
 test('members that are down, and nodes that are no members, do not matter', () => {
-  for (const harm of [
+  for (const disturb of [
     (_history: History, [, other]: readonly FakeNode[]) => Object.assign(other ?? {}, { up: false, lastApplied: 0 }),
     (history: History) => {
       const stranger = history.node(9);
@@ -91,7 +91,7 @@ test('members that are down, and nodes that are no members, do not matter', () =
     },
   ]) {
     const { history, nodes } = recovered();
-    harm(history, nodes);
+    disturb(history, nodes);
     history.nowUs = 1_000;
     expect(history.checks.settled()).toBe(true);
   }

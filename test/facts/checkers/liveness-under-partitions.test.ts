@@ -65,9 +65,9 @@ test.each<[string, (history: History, nodes: readonly FakeNode[]) => void]>([
     'a node goes by another configuration',
     (_history, [node]) => node && Object.assign(node, { configuration: { ...node.configuration, index: 4 } }),
   ],
-])('nothing is said while %s', (_why, harm) => {
+])('nothing is said while %s', (_why, disturb) => {
   const { history, nodes } = parted();
-  harm(history, nodes);
+  disturb(history, nodes);
   history.nowUs = SPAN_US;
   history.receive(1, 2);
   expect(history.violations).toEqual([]);
@@ -124,7 +124,7 @@ test('a leader that steps down after a long time has led until then', () => {
   expect(history.clauses).toEqual(['no-leader[silence]']);
 });
 
-test('a leader of no use does no harm beside one that has a majority', () => {
+test('a leader without a majority is accepted beside one that has a majority', () => {
   const {
     history,
     nodes: [one, , three],
@@ -210,9 +210,9 @@ test.each<[string, (history: History, nodes: readonly FakeNode[]) => void]>([
       }
     },
   ],
-])('there is more time for a new leader if %s', (_why, harm) => {
+])('there is more time for a new leader if %s', (_why, disturb) => {
   const { history, nodes } = leaderLost(300);
-  harm(history, nodes);
+  disturb(history, nodes);
   history.nowUs = 499;
   hear(history);
   expect(history.clauses).toEqual([]);

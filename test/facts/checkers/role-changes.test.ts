@@ -80,7 +80,7 @@ test('a follower that names somebody who has not become leader of its term is fo
   expect(history.clauses).toEqual(['wrong-leader-named[follow]']);
 });
 
-test('with CheckQuorum a leader may step down once it has not heard from a majority for long enough, and no sooner', () => {
+test('with CheckQuorum a leader may step down only after a majority was silent for long enough', () => {
   for (const [withoutQuorumUs, clauses] of [
     [300, []],
     [299, ['stepped-down-with-a-quorum[follower]']],

@@ -155,7 +155,7 @@ test('a checkpoint keeps since when entries have been there, and drops what it d
   expect(told.at(-1)).toBe('4:9');
 });
 
-test('a journal that is read back from a checkpoint on counts anew, and what survived with it has become durable', () => {
+test('a journal that is read from a checkpoint is counted anew, and its surviving records are durable', () => {
   const { journal, told, write } = mirror();
   const taken = snapshot(2, 1);
   const last = checkpoint(taken);
