@@ -5,7 +5,7 @@
  * first. Environment variables change the defaults: MUTANTS=a,b TRIALS=20.
  */
 import { availableParallelism } from 'node:os';
-import { geometricMean, type Measured, MeasuredVersion, median } from '../support/measured-version.ts';
+import { geometricMean, lowerMedian, type Measured, MeasuredVersion } from '../support/measured-version.ts';
 
 /** The most seeds of a trial. A trial that finds nothing counts with all of them. */
 const SEEDS = 1000;
@@ -71,8 +71,8 @@ async function compare(mutant: string, versions: readonly [MeasuredVersion, Meas
   ];
   return {
     mutant,
-    events: both((all) => median(all.map(({ events }) => events))),
-    seconds: both((all) => median(all.map(({ seconds }) => seconds))),
+    events: both((all) => lowerMedian(all.map(({ events }) => events))),
+    seconds: both((all) => lowerMedian(all.map(({ seconds }) => seconds))),
     missed: both((all) => all.filter(({ isFound }) => !isFound).length),
   };
 }

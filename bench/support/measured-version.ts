@@ -71,6 +71,11 @@ export function median(values: readonly number[]): number {
   return ((sorted[(sorted.length - 1) >> 1] ?? NaN) + (sorted[sorted.length >> 1] ?? NaN)) / 2;
 }
 
+/** Of two values in the middle, it returns the lower one, so the result is always one of the values. */
+export function lowerMedian(values: readonly number[]): number {
+  return [...values].sort((one, other) => one - other)[(values.length - 1) >> 1] ?? NaN;
+}
+
 export function geometricMean(values: readonly number[]): number {
   return Math.exp(values.reduce((sum, value) => sum + Math.log(value), 0) / values.length);
 }
