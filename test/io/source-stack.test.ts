@@ -56,10 +56,10 @@ test('the command names the place of its own bug', () => {
 });
 
 test('the error of a worker thread names our source', async () => {
-  const worker = new Worker(packageUrl('dist/cli/histories/history-worker.js'));
+  const worker = new Worker(packageUrl('dist/loading/histories/history-worker.js'));
   worker.postMessage(null);
   const [error] = (await once(worker, 'error')) as [Error];
-  expect(framesOf(sourceStack(error)).at(-1)).toMatch(/^src\/cli\/histories\/history-worker\.ts: judgeFile\(/);
+  expect(framesOf(sourceStack(error)).at(-1)).toMatch(/^src\/loading\/histories\/history-worker\.ts: judgeFile\(/);
   expect(sourceStack(error)).not.toContain('/dist/');
 });
 
