@@ -4,10 +4,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { ShrinkResult } from '../../../src/debug/shrink/shrink-result.ts';
-import { DOUBLE_VOTE, failingSeed } from '../../support/failing-cases.ts';
+import { savedPath } from '../../debug/shrink/saved-cases.ts';
+import { failingSeed } from '../../support/failing-cases.ts';
 import { folder, printed, whitewater } from '../program.ts';
 
-const seeded = ['--seed', String(failingSeed(DOUBLE_VOTE)), '--break', 'vote-not-persisted'];
+const doubleVote = savedPath('vote-not-persisted');
 
 function shrunk(stdout: string): ShrinkResult {
   return JSON.parse(stdout) as ShrinkResult;
@@ -24,7 +25,7 @@ let first: Promise<Shrunk> | undefined;
 async function shrunkCase(): Promise<Shrunk> {
   first ??= (async () => {
     const file = join(folder(), 'small.json');
-    const { stdout, code } = await whitewater('shrink', ...seeded, '--json', '--out', file);
+    const { stdout, code } = await whitewater('shrink', doubleVote, '--json', '--out', file);
     expect(code).toBe(0);
     return { file, result: shrunk(stdout) };
   })();
@@ -49,7 +50,7 @@ describe('shrink', () => {
     for (const jobs of ['1', '3']) {
       const { stdout } = await whitewater(
         'shrink',
-        ...seeded,
+        doubleVote,
         '--json',
         '--out',
         join(folder(), 'x.json'),
@@ -67,7 +68,7 @@ describe('shrink', () => {
 
   test('tells a person what is left, and commands that work', async () => {
     const out = join(folder(), 'told.json');
-    const { stdout, stderr, code } = await whitewater('shrink', ...seeded, '--out', out);
+    const { stdout, stderr, code } = await whitewater('shrink', doubleVote, '--out', out);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     expect(stdout).toMatch(
       /^raft, broken by vote-not-persisted, violates one-vote-per-term \(outcome\) on \d nodes with/,
@@ -82,7 +83,7 @@ describe('shrink', () => {
     const script = join(folder(), 'two-votes.ts');
     const { code } = await whitewater(
       'shrink',
-      ...seeded,
+      doubleVote,
       '--out',
       join(folder(), 'y.json'),
       '--scenario',
@@ -106,7 +107,7 @@ describe('shrink', () => {
 
   test('ends with the smallest so far when the attempts are spent, and says how to go on', async () => {
     const out = join(folder(), 'part.json');
-    const { stdout } = await whitewater('shrink', ...seeded, '--out', out, '--attempts', '20');
+    const { stdout } = await whitewater('shrink', doubleVote, '--out', out, '--attempts', '20');
     expect(stdout).toContain('more may be removable');
     expect(stdout).toContain('--attempts 200');
     expect((await whitewater('replay', out, '--json')).replay).toMatchObject({

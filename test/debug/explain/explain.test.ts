@@ -16,6 +16,7 @@ import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { registerSystem } from '../../../src/systems/register/system.ts';
 import type { System } from '../../../src/system-interface/system.ts';
 import { failingCases } from '../../support/failing-cases.ts';
+import { MEMBERSHIP_BUG_CASES, savedRun } from '../shrink/saved-cases.ts';
 
 function explained(testCase: Case, system: System = raftSystem, checker?: string): Explanation {
   const found = findTarget(testCase, system, checker);
@@ -112,19 +113,17 @@ describe('the story of', () => {
   });
 
   test.each([
-    ['vote-not-persisted', 'one-vote-per-term', undefined, [/has lost its vote/, /votes for node/]],
-    [
-      'commit-prior-term',
-      'leader-completeness',
-      undefined,
-      [/becomes leader/, /commits up to index/, /becomes leader/],
-    ],
-    ['no-uptodate', 'leader-completeness', undefined, [/commits up to index/, /becomes leader/]],
-    ['ack-before-sync', 'committed-on-quorum', undefined, [/acknowledgement/, /commits up to index/]],
-    ['single-no-term-commit', 'leader-completeness', 'membership', [/new configuration/, /becomes leader/]],
-  ] as const)('%s leaves out most events', (mutant, checker, profile, claims) => {
-    const wanted = { mutant, checker, ...(profile === undefined ? {} : { profile }) };
-    const stories = failingCases(wanted, 3).map((testCase) => {
+    ['vote-not-persisted', 'one-vote-per-term', [/has lost its vote/, /votes for node/]],
+    ['commit-prior-term', 'leader-completeness', [/becomes leader/, /commits up to index/, /becomes leader/]],
+    ['no-uptodate', 'leader-completeness', [/commits up to index/, /becomes leader/]],
+    ['ack-before-sync', 'committed-on-quorum', [/acknowledgement/, /commits up to index/]],
+    ['single-no-term-commit', 'leader-completeness', [/new configuration/, /becomes leader/]],
+  ] as const)('%s leaves out most events', (mutant, checker, claims) => {
+    const cases =
+      mutant === 'single-no-term-commit'
+        ? MEMBERSHIP_BUG_CASES.map((name) => savedRun(name).testCase)
+        : failingCases({ mutant, checker }, 3);
+    const stories = cases.map((testCase) => {
       const explanation = explained(testCase, raftSystem, checker);
       const lines = told(explanation);
       expectStory(lines, ...claims);
@@ -154,7 +153,7 @@ describe('the story of', () => {
   });
 });
 
-test('a vote that was held back for the disk is explained by who had asked for it, not by all who had asked meanwhile', () => {
+test('a vote that waited for the disk is explained by its own request, not by later ones', () => {
   const [testCase] = failingCases({ mutant: 'vote-not-persisted', checker: 'persist-before-send', stopAt: 'rule' });
   if (testCase === undefined) throw new Error('no such case');
   expect(told(explained(testCase)).length).toBeLessThanOrEqual(8);

@@ -16,8 +16,9 @@ import { run } from '../../../src/run/run.ts';
 import { drawCase } from '../../../src/run/plans/swarm.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { firstDamage, known } from '../../support/failing.ts';
+import { savedRun } from './saved-cases.ts';
 
-const found = firstDamage('no-uptodate');
+const found = savedRun('no-uptodate');
 const cut = cutBehind({ testCase: found.testCase, timeUs: found.violation.timeUs, event: found.violation.event });
 
 /** All that is first proposed. */

@@ -1,4 +1,4 @@
-// From a failing seed to the few events that matter.
+// The shrinker reduces failing cases to a few events.
 
 import { describe, expect, test } from 'vitest';
 import { shrinkCase } from '../../../src/debug/shrink/shrink-case.ts';
@@ -7,7 +7,8 @@ import type { Case } from '../../../src/run/cases/case-type.ts';
 import { run } from '../../../src/run/run.ts';
 import { findTarget } from '../../../src/run/target.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
-import { firstDamage, known } from '../../support/failing.ts';
+import { known } from '../../support/failing.ts';
+import { savedRun } from './saved-cases.ts';
 
 const ATTEMPTS = 4000;
 
@@ -15,18 +16,18 @@ function unbroken({ plan: { mutant: _mutant, ...plan }, ...rest }: Case): Case {
   return { ...rest, plan };
 }
 
-/** Beyond calm, at most; on so many nodes. */
+/** The most faults, requests and decisions that may remain, and the most nodes. */
 const CASES = [
   ['vote-not-persisted', 10, 3],
   ['no-uptodate', 6, 4],
   ['ack-before-sync', 6, 5],
-  ['no-truncate', 8, 5],
-  ['read-no-quorum', 8, 5],
+  ['no-truncate', 6, 3],
+  ['read-no-quorum', 8, 3],
   ['session-autocreate', 8, 4],
 ] as const;
 
 describe.each(CASES)('%s', (mutant, most, nodes) => {
-  const found = firstDamage(mutant);
+  const found = savedRun(mutant);
   const result = shrinkCase(found, raftSystem, ATTEMPTS);
   const small = known(result.case);
 
@@ -57,20 +58,20 @@ describe.each(CASES)('%s', (mutant, most, nodes) => {
   });
 
   test('comes to the same each time', () => {
-    expect(shrinkCase(firstDamage(mutant), raftSystem, ATTEMPTS)).toEqual(result);
+    expect(shrinkCase(savedRun(mutant), raftSystem, ATTEMPTS)).toEqual(result);
   });
 });
 
 describe('what is kept', () => {
   test('is the first that tells of harm, not the broken rule that came before it', () => {
-    const found = firstDamage('commit-prior-term', 80);
+    const found = savedRun('commit-prior-term');
     expect(found.violation.checker).toBe('leader-completeness');
     const { violation } = shrinkCase(found, raftSystem, 500);
     expect(violation?.checker).toBe('leader-completeness');
   });
 
   test('is the violation of the checker that was asked for', () => {
-    const { testCase } = firstDamage('commit-prior-term', 80);
+    const { testCase } = savedRun('commit-prior-term');
     const found = known(findTarget(testCase, raftSystem, 'commit-is-justified'));
     const { violation, after } = shrinkCase(found, raftSystem, ATTEMPTS);
     expect(violation?.checker).toBe('commit-is-justified');
@@ -78,7 +79,7 @@ describe('what is kept', () => {
   });
 
   test('a budget of attempts ends it, with the smallest so far', () => {
-    const found = firstDamage('vote-not-persisted');
+    const found = savedRun('vote-not-persisted');
     const { attempts, complete, after, case: small } = shrinkCase(found, raftSystem, 30);
     expect(complete).toBe(false);
     expect(attempts).toBeLessThan(200);
@@ -89,7 +90,7 @@ describe('what is kept', () => {
 
   test('also then its nodes are counted from 1, as a script has them', () => {
     // So many attempts that some nodes are gone, and what is left has not been tidied.
-    const { case: small, complete } = shrinkCase(firstDamage('no-uptodate'), raftSystem, 60);
+    const { case: small, complete } = shrinkCase(savedRun('no-uptodate'), raftSystem, 60);
     expect(complete).toBe(false);
     const { nodes } = known(small).plan;
     expect(nodes.length).toBeLessThan(5);
