@@ -23,7 +23,7 @@ beforeAll(() => {
   const printed = execFileSync('npm', args, { cwd: copy, encoding: 'utf8', stdio: 'pipe' });
   const [packed] = JSON.parse(printed) as { files: { path: string }[] }[];
   published = (packed?.files ?? []).map(({ path }) => path).filter((path) => path.startsWith(`${ADAPTERS}/`));
-}, 300_000);
+});
 
 test.each([
   ['c', ['whitewater.h']],

@@ -25,7 +25,7 @@ test('the checks end if a node never writes anything', () => {
         })(host),
     ),
   ).not.toContain('it starts again from every prefix of its journal');
-}, 60_000);
+});
 
 let calls = 0;
 
@@ -107,13 +107,15 @@ const MISTAKES: readonly (readonly [check: string, start: (host: LibraryHost) =>
   ],
 ];
 
-test.each(MISTAKES)(
-  'it notices when this is wrong: %s',
-  (check, start) => {
-    expect(problems(start)).toContain(check);
-  },
-  60_000,
-);
+test.each(MISTAKES)('it notices when this is wrong: %s', (check, start) => {
+  // The checks run one after the other, so the later ones need not run. One seed must show each of these mistakes.
+  for (const { name, problem } of checkAdapter(smallRaft(start), 1)) {
+    if (name !== check) continue;
+    expect(problem).not.toBeNull();
+    return;
+  }
+  expect.unreachable('the check did not run');
+});
 
 test('an adapter that throws gets a result, not an error', () => {
   const found = problems(() => {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { folder, whitewater } from '../cli/program.ts';
-import { launchChromium, watchFor } from '../support/chromium.ts';
+import { launchChromium, newPage, watchFor } from '../support/chromium.ts';
 import { wasmModule } from '../support/wasm-module.ts';
 import { has } from '../support/tools.ts';
 
@@ -28,7 +28,7 @@ async function open(system: string, edit: (html: string) => string = (html) => h
   const file = join(folder(), 'run.html');
   const { replay } = await whitewater('replay', '--seed', '3', '--system', system, '--html', file, '--json');
   writeFileSync(file, edit(readFileSync(file, 'utf8')));
-  const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+  const page = await newPage(browser, { viewport: { width: 1280, height: 800 } });
   const { complaints } = watchFor(page);
   await page.goto(`file://${file}#e=300`);
   await page.waitForSelector('.app');

@@ -15,7 +15,7 @@ import { runPage, runTitle } from '../../src/report/html/run-page.ts';
 import type { Case } from '../../src/run/cases/case-type.ts';
 import { run } from '../../src/run/run.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
-import { launchChromium, watchFor } from '../support/chromium.ts';
+import { launchChromium, newPage, watchFor } from '../support/chromium.ts';
 import { expectCopies, withoutClipboard } from '../support/copying.ts';
 import { failingCases } from '../support/failing-cases.ts';
 import { raftSeed } from '../support/recorded.ts';
@@ -79,7 +79,7 @@ async function open(testCase: Case, opening: Opening = {}): Promise<Opened> {
   const subject = recording === undefined ? { case: testCase, recording: null } : { case: null, recording };
   const data = { ...subject, command: 'whitewater replay case.json', digest };
   writeFileSync(file, runPage(readFileSync(TEMPLATE, 'utf8'), data, title));
-  const page = await browser.newPage({ viewport: { width, height: 800 }, colorScheme: scheme, hasTouch: width < 500 });
+  const page = await newPage(browser, { viewport: { width, height: 800 }, colorScheme: scheme, hasTouch: width < 500 });
   const { complaints } = watchFor(page);
   if (!hasClipboard) await page.addInitScript(withoutClipboard);
   await page.goto(`file://${file}${hash}`);
@@ -151,18 +151,18 @@ describe.runIf(hasChromium)('the page of a run', () => {
 
   test('plays, and pauses', async () => {
     const { page } = await open(failing, { hash: '#e=200' });
+    // With a real clock, a busy machine could play to the end before the second key arrives.
+    await page.clock.install({ time: 0 });
+    await page.clock.pauseAt(3_600_000);
+    const afterMs = async (ms: number): Promise<number> => {
+      await page.clock.runFor(ms);
+      return eventOf(page);
+    };
     await page.keyboard.press(' ');
-    await expect.poll(() => eventOf(page)).toBeGreaterThan(202);
+    await expect.poll(() => afterMs(200)).toBeGreaterThan(202);
     await page.keyboard.press(' ');
-    const there = await eventOf(page);
-    await page.evaluate(
-      () =>
-        new Promise((resolve) => {
-          requestAnimationFrame(() => {
-            requestAnimationFrame(resolve);
-          });
-        }),
-    );
+    const there = await afterMs(200);
+    await page.clock.runFor(2000);
     expect(await eventOf(page)).toBe(there);
     await page.close();
   });
@@ -198,7 +198,7 @@ describe.runIf(hasChromium)('the page of a run', () => {
     await page.close();
   });
 
-  test('continues with other random decisions, says whether the run still fails, and leads back to the original', async () => {
+  test('continues with other random decisions, shows the verdict, and leads back to the original', async () => {
     const { page, complaints } = await open(failing, { hash: '#e=300' });
     await page.fill('#decisions-seed', 'another');
     await page.keyboard.press('Enter');
@@ -325,7 +325,7 @@ describe.runIf(hasChromium)('the page of a run', () => {
       file,
       template.replace('<!-- whitewater: data -->', () => element),
     );
-    const page = await browser.newPage();
+    const page = await newPage(browser);
     await page.goto(`file://${file}`);
     await expect.poll(() => page.textContent('.loading')).toMatch(/^The (data|case) in this page cannot be /);
     await page.close();

@@ -9,8 +9,14 @@ export function withoutClipboard(): void {
 
 export async function expectCopies(page: Page, command: string): Promise<void> {
   const button = page.locator('.command', { hasText: command }).first().locator('button.copy');
+  // The button shows its answer for three seconds only, so the page itself keeps it.
+  await button.evaluate((element) => {
+    new MutationObserver(() => {
+      element.dataset['answer'] ??= element.textContent;
+    }).observe(element, { subtree: true, childList: true, characterData: true });
+  });
   await button.click();
-  await expect.poll(() => button.textContent()).toBe('Copied');
+  await expect.poll(() => button.getAttribute('data-answer')).toBe('Copied');
   await page.evaluate(() => {
     document.body.append(document.createElement('textarea'));
   });

@@ -2,7 +2,7 @@
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { folder, printed, whitewater } from '../program.ts';
 
 /** The commands that stand in a line of their own. */
@@ -13,6 +13,7 @@ function commandsIn(stdout: string): readonly string[] {
     .filter((line) => line.startsWith('node '));
 }
 import { failingSeed } from '../../support/failing-cases.ts';
+import { useSteppingClock } from '../../support/clock.ts';
 
 describe('what to try next', () => {
   test('after a campaign that passed is said with its system, profile and nodes', async () => {
@@ -57,11 +58,7 @@ describe('what to try next', () => {
   });
 
   test('where there was no time for a single seed is the same with more time: exit 5', async () => {
-    let nowMs = 0;
-    const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1000));
-    onTestFinished(() => {
-      clock.mockRestore();
-    });
+    useSteppingClock(1000);
     const { code, stdout } = await whitewater(
       'campaign',
       '--time',

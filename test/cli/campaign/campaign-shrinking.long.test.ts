@@ -3,13 +3,10 @@
 
 import { cpSync, readFileSync, watch, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Case } from '../../../src/run/cases/case-type.ts';
 import { failingSeed, RARE_SIGNATURE } from '../../support/failing-cases.ts';
 import { caseNames, ended, firstFound, folder, printed, start, timeless, whitewater } from '../program.ts';
-
-/** Each of these takes seconds on a machine that has nothing else to do. */
-vi.setConfig({ testTimeout: 300_000 });
 
 const BROKEN = ['campaign', '--break', 'commit-prior-term', '--json'];
 const OTHER = 'configuration/no-entry-of-this-term-committed[append]';

@@ -6,9 +6,7 @@ import { describe, expect, test } from 'vitest';
 import type { CampaignRecord } from '../../../src/campaign/results/record.ts';
 import { failingSeed } from '../../support/failing-cases.ts';
 import { caseNames, ended, firstFound, folder, printed, start, timeless, whitewater } from '../program.ts';
-
-/** For what takes ten seconds on a machine that has nothing else to do. */
-const LONG_MS = 300_000;
+import { useSteppingClock } from '../../support/clock.ts';
 
 describe('campaign', () => {
   test('gives the same bytes for any number of workers, but for the time it took', async () => {
@@ -43,6 +41,7 @@ describe('campaign', () => {
   });
 
   test('--time reports the seeds that it got to, as --seeds of that number does', async () => {
+    useSteppingClock(20);
     const timed = await whitewater('campaign', '--time', '500ms', '--json', '--nodes', '3');
     const { seeds, digest, interrupted } = timed.campaign;
     expect({ code: timed.code, interrupted }).toEqual({ code: 0, interrupted: false });
@@ -195,13 +194,9 @@ describe('Ctrl-C', () => {
   });
 });
 
-test(
-  'passes 2,000 seeds of the correct Raft, and goes through every situation that a goal names',
-  async () => {
-    const { code, campaign } = await whitewater('campaign', '--seeds', '2000', '--json');
-    expect(code).toBe(0);
-    expect(campaign).toMatchObject({ seeds: 2000, passed: 2000, failed: 0, unknown: 0, violations: [] });
-    expect(Object.entries(campaign.sometimes).filter(([, count]) => count === 0)).toEqual([]);
-  },
-  LONG_MS,
-);
+test('the correct Raft passes 2,000 seeds, and reaches every goal', async () => {
+  const { code, campaign } = await whitewater('campaign', '--seeds', '2000', '--json');
+  expect(code).toBe(0);
+  expect(campaign).toMatchObject({ seeds: 2000, passed: 2000, failed: 0, unknown: 0, violations: [] });
+  expect(Object.entries(campaign.sometimes).filter(([, count]) => count === 0)).toEqual([]);
+});

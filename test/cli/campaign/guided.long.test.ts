@@ -1,11 +1,9 @@
 // `campaign --guided`: the same search on any number of workers, whose findings are cases; and what campaigns tell of
 // coverage.
 
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { caseNames, firstFound, folder, printed, timeless, whitewater } from '../program.ts';
-
-/** Each of these takes seconds on a machine that has nothing else to do. */
-vi.setConfig({ testTimeout: 300_000 });
+import { useSteppingClock } from '../../support/clock.ts';
 
 const register = ['--system', 'dist/systems/register/system.js'];
 const guided = ['campaign', '--guided', '--json'];
@@ -39,6 +37,7 @@ describe('a guided campaign', () => {
   });
 
   test('that ended early has come as far as one of that many runs', async () => {
+    useSteppingClock(20);
     const timed = await whitewater(...guided, ...register, '--time', '2s');
     const { seeds, digest, coverage } = timed.campaign;
     expect(timed.code).toBe(0);

@@ -2,15 +2,12 @@
 
 import type { ChildProcess } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { packAnswer } from '../../../src/campaign/queue/wire.ts';
 import { killed } from '../../support/killing.ts';
 import { type RedisServer, startRedis, stopRedis, until } from '../../support/redis.ts';
 import { ended, folder, start, timeless, whitewater } from '../program.ts';
 import { has } from '../../support/tools.ts';
-
-/** Each of these takes seconds on a machine that has nothing else to do. */
-vi.setConfig({ testTimeout: 300_000 });
 
 const ARGS = ['campaign', '--nodes', '3', '--set', 'preVote=true', '--seeds', '300', '--json'];
 

@@ -55,7 +55,7 @@ describe('a campaign in three shards', () => {
     one = await whitewater(...BROKEN, '--json', '--out', whole);
     await whitewater(...BROKEN, '--shard', '2/3', '--out', second);
     for (const shard of ['3/3', '1/3']) await whitewater(...BROKEN, '--shard', shard, '--out', others);
-  }, 300_000);
+  });
 
   test('merges to the result of one run, wherever the shards ran', async () => {
     const merged = folder();

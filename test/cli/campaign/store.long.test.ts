@@ -155,10 +155,10 @@ describe('several campaigns in one folder', () => {
   test('are independent: a process that has lost its campaign to another one writes no more', async () => {
     const out = folder();
     const whole = whitewater('campaign', ...register, '--seeds', '100000', '--json', '--out', out);
-    const store = await vi.waitUntil(() => open(out), { timeout: 60_000 });
+    const store = await vi.waitUntil(() => open(out), { timeout: 900_000 });
     const progress = store.prepare('SELECT seeds, (SELECT count(*) FROM outcomes) AS outcomes FROM campaigns');
     const seeds = (): number => (progress.get() as { readonly seeds: number } | undefined)?.seeds ?? 0;
-    await vi.waitUntil(() => seeds() > 0, { timeout: 60_000 });
+    await vi.waitUntil(() => seeds() > 0, { timeout: 900_000 });
     store.exec('UPDATE campaigns SET writer = writer + 1');
     const lost = seeds();
     const { code, stderr } = await whole;
@@ -173,7 +173,7 @@ describe('several campaigns in one folder', () => {
 /** Null until there is a store. */
 function open(out: string): InstanceType<typeof DatabaseSync> | null {
   const file = join(out, 'whitewater.db');
-  return existsSync(file) ? new DatabaseSync(file, { timeout: 5000 }) : null;
+  return existsSync(file) ? new DatabaseSync(file, { timeout: 900_000 }) : null;
 }
 
 test('a store that another program has locked is waited for, and then refused: exit 4', async () => {

@@ -8,7 +8,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { campaignPage } from '../../../src/report/html/campaign-page.ts';
 import { hostile, record } from '../../support/campaign-record.ts';
-import { launchChromium, watchFor } from '../../support/chromium.ts';
+import { launchChromium, newPage, watchFor } from '../../support/chromium.ts';
 import { expectCopies, withoutClipboard } from '../../support/copying.ts';
 import { has } from '../../support/tools.ts';
 
@@ -44,7 +44,7 @@ async function open(
 ): Promise<{ readonly page: Page; readonly complaints: readonly string[] }> {
   const file = join(folder, 'index.html');
   writeFileSync(file, text);
-  const page = await browser.newPage({ viewport: { width, height: 900 }, colorScheme: scheme });
+  const page = await newPage(browser, { viewport: { width, height: 900 }, colorScheme: scheme });
   const { complaints } = watchFor(page);
   if (!hasClipboard) await page.addInitScript(withoutClipboard);
   await page.goto(`file://${file}`);

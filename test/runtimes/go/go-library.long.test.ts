@@ -4,7 +4,7 @@ import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { folder, root, spawned, whitewater } from '../../cli/program.ts';
-import { launchChromium } from '../../support/chromium.ts';
+import { launchChromium, newPage } from '../../support/chromium.ts';
 import { builtIn } from '../../support/go-build.ts';
 import { has } from '../../support/tools.ts';
 
@@ -39,7 +39,7 @@ describe.runIf(has('go'))('with the Go compiler,', () => {
     const file = join(folder(), 'run.html');
     await whitewater('replay', '--seed', '3', '--system', intact, '--html', file, '--json');
     const browser = await launchChromium();
-    const page = await browser.newPage();
+    const page = await newPage(browser);
     await page.goto(`file://${file}`);
     await page.waitForSelector('.app');
     expect(await page.textContent('aside .side:last-child')).not.toContain('This page');
