@@ -1,5 +1,5 @@
 // The programs that some tests need besides Node.js. A developer may lack one, and its tests are then skipped. With
-// CI=true a missing program is a failure, so a green build means that the tests ran. .ci/run installs them.
+// CI=true a missing program is a failure, so a green build means that the tests ran. .ci/install installs them.
 //
 //     describe.runIf(has('cc'))('a library in C', () => { ... build('cc', [...]) ... });
 //
@@ -16,6 +16,8 @@ const PROBES = {
   'chromium': () => findChromium() !== null,
   'clang for WASI': linksForWasi,
   'go': () => succeeds('go', ['version']),
+  'gofmt': () => succeeds('gofmt', []),
+  'rustfmt': () => succeeds('rustfmt', ['--version']),
   'python3': () => succeeds('python3', ['--version']),
   'redis-server': () => succeeds('redis-server', ['--version']),
 };
