@@ -38,7 +38,7 @@ describe('CheckQuorum (§6.2)', () => {
     expect([...node.timers.keys()]).toEqual(['election']);
   });
 
-  test('"this allows clients to retry their requests with another server": those who wait are told that nobody knows', () => {
+  test('"this allows clients to retry their requests with another server": their outcome is unknown', () => {
     const node = leader({ nodes, settings }).request(7, put);
     node.nowUs = 300_000;
     node.fire('heartbeat').request(8, put);
@@ -149,7 +149,7 @@ describe('a request for a vote, within the minimum election timeout of hearing f
     expect(node.takeOne()).toMatchObject({ term: 9, voteGranted: true });
   });
 
-  test('of a higher term still reaches the leader by way of its heartbeats: they are refused, and it steps down', () => {
+  test('of a higher term refuses the heartbeats of the leader, which then steps down', () => {
     const ruler = leader({ settings }).fire('heartbeat');
     const candidate = new TestNode({ id: 2, settings, term: 8 }).fire('election');
     candidate.take();

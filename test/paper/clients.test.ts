@@ -38,7 +38,7 @@ describe('a session (diss. §6.3)', () => {
     expect(serving().applied.at(-1)).toMatchObject({ index: 2, command: openSession(), tookEffect: true });
   });
 
-  test('"if a command has been executed already, the server responds immediately": same answer, no second effect', () => {
+  test('"if a command has been executed already, the server responds immediately", with no second effect', () => {
     const node = commit(serving().request(3, inSession(2, 1, append('a'))));
     node.request(4, inSession(2, 1, append('a')));
     expect([answerTo(node, 3), answerTo(node, 4)]).toEqual([ok(3), ok(3)]);

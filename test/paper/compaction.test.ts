@@ -46,7 +46,7 @@ describe('taking a snapshot (§7)', () => {
     expect(answerTo(new TestNode().request(7, takeSnapshot()), 7)).toEqual(refused('nothing-to-compact'));
   });
 
-  test('it holds "the latest configuration in the log as of last included index", not one that is not committed', () => {
+  test('it holds "the latest configuration in the log as of last included index", not a later one', () => {
     const node = working(of([1, 2, 3]))
       .request(4, { type: 'addVoter', node: 4 })
       .request(9, takeSnapshot());

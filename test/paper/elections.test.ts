@@ -65,7 +65,7 @@ describe('terms (§5.1)', () => {
     expect(node.takeOne()).toMatchObject({ type: 'appendEntriesReply', term: 7, success: false });
   });
 
-  test('a refusal for a stale term answers no round: its sender may lead again, and have counted further in an earlier life (diss. §6.4)', () => {
+  test('a refusal for a stale term answers no round, because its sender may lead again (diss. §6.4)', () => {
     const node = new TestNode({ term: 7 });
     node.receive(2, appendEntries({ term: 6, round: 102 }));
     expect(node.takeOne()).toMatchObject({ type: 'appendEntriesReply', success: false, round: 0 });

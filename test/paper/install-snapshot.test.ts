@@ -34,7 +34,7 @@ describe('who needs a snapshot (§7)', () => {
     expect(node.progress(3).mode).toBe('snapshot');
   });
 
-  test('one that lacks only what is behind the snapshot gets entries: the term of the last one dropped is known', () => {
+  test('one that lacks only entries after the snapshot gets entries, because the previous term is known', () => {
     const node = leader({ log: [1, 1] })
       .receive(2, matched(2, 3))
       .request(9, takeSnapshot());

@@ -169,7 +169,7 @@ describe('terms that differ', () => {
     expect(node.take().map(({ message }) => message.term)).toEqual([8, 8]);
   });
 
-  test('the better log in the older term and the newer term with the worse log do not wait for each other for ever', () => {
+  test('a node with the better log and a node with the newer term do not block each other', () => {
     const better = new TestNode({ id: 1, settings, log: [1, 2] });
     const newer = new TestNode({ id: 2, settings, log: [1], term: 7 });
     for (let round = 0; round < 3; round++) {

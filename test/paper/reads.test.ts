@@ -75,7 +75,7 @@ describe('ReadIndex (§6.4)', () => {
     expect(answerTo(node.fire('heartbeat'), 7)).toEqual(refused('no-longer-leader'));
   });
 
-  test('"if the leader has not yet marked an entry from its current term committed, it waits until it has done so"', () => {
+  test('a leader that "has not yet marked an entry from its current term committed" waits until it has', () => {
     const node = leader({ log: [1, 1], term: 2 }).request(7, read('readIndex'));
     node.receive(2, matched(2, 0, 0, node.state.round)).receive(3, matched(2, 0, 0, node.state.round));
     expect(answerTo(node, 7)).toBeUndefined();

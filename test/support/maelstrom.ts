@@ -51,7 +51,10 @@ export function programWith(code: string): string {
   return `
     let id; let others; let lastId = 0; const waiting = new Map(); const on = { init() {}, topology() {} };
     const send = (dest, body) => { console.log(JSON.stringify({ src: id, dest, body })); };
-    const rpc = (dest, body) => new Promise((resolve) => { waiting.set(++lastId, resolve); send(dest, { ...body, msg_id: lastId }); });
+    const rpc = (dest, body) => new Promise((resolve) => {
+      waiting.set(++lastId, resolve);
+      send(dest, { ...body, msg_id: lastId });
+    });
     const sleep = (ms) => new Promise((resolve) => { setTimeout(resolve, ms); });
     ${code}
     require('readline').createInterface({ input: process.stdin }).on('line', async (line) => {

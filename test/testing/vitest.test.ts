@@ -53,8 +53,9 @@ describe('toSurvive', () => {
     expect(lines[0]).toBe('raft, broken by vote-not-persisted, does not survive this plan.');
     expect(lines[1]).toMatch(/^one-vote-per-term \(outcome\) at event [\d,]+, \d+\.\d{6} s$/);
     expect(lines.join('\n')).toMatch(/ {2}see .*Raft/);
-    expect(lines.join('\n')).toMatch(
-      /\nThe case has \d nodes, \d clients? and \d+ faults;\s+everything\s+else\s+is\s+drawn\s+from\s+seed\s+\d+\.\s+Its\s+run\s+ended\s+at\s+event/,
+    expect(lines.join('\n')).toMatch(/\nThe case has \d nodes, \d clients? and \d+ faults;/);
+    expect(lines.join(' ').replaceAll(/\s+/g, ' ')).toMatch(
+      / faults; everything else is drawn from seed \d+\. Its run ended at event/,
     );
     expect(lines.slice(-2)).toEqual([
       "To replay this run, save its case: toSurvive({ saveTo: 'failing-case.json' })",

@@ -28,7 +28,7 @@ function violation(name: CheckerClass): Violation {
 }
 
 describe('the figures of a mutant', () => {
-  test('are the median, its interval of confidence and the maximum over its trials, and who was first most often', () => {
+  test('are the median, its confidence interval, the maximum, and the checker that was first most often', () => {
     const figures = figuresOf([trial(9, 'a'), trial(3, 'b'), trial(100, 'b'), trial(1, 'a'), trial(7, 'b')]);
     expect(figures).toMatchObject({
       killed: true,

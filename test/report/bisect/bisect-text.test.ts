@@ -103,7 +103,7 @@ describe('the sentence', () => {
     expect(text).toContain('for --checker: replay x --stop-at end');
   });
 
-  test('says that no moment made it where the probability rises nowhere, and is careful where it was interrupted', () => {
+  test('names no moment if the probability rises nowhere, and is cautious after an interruption', () => {
     const steady = {
       points: [point(0, 93), point(3000, 100)],
       jump: null,

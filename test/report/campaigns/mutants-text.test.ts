@@ -85,7 +85,7 @@ const result: MutantsResult = {
 };
 
 describe('at a terminal', () => {
-  test('each mutant has its figures, its trials that found nothing are no secret, and the unreachable is no survivor', () => {
+  test('each mutant has its figures and its trials without a find, and an unreachable one is no survivor', () => {
     const text = mutantsText(result, { text: 100, table: Infinity }, PLAIN);
     expect(text).toMatch(
       /^found-bug +easy +default +yes +1 \(1 to \?\) +9 \(4 to 30\) +30 +9\.0 k +0\.25 s +- +harm$/m,

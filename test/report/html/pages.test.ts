@@ -99,7 +99,7 @@ describe('the page of a campaign', () => {
     expectNoDamage(page);
   });
 
-  test('begins with what went wrong and what to do; goals that were never reached are one line, if there are any', () => {
+  test('begins with what went wrong and what to do, and lists unreached goals in one line', () => {
     const page = campaignPage(record(), pages, null);
     const parts = [
       '<h3>It is gone.</h3>',

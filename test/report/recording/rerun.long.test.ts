@@ -51,7 +51,7 @@ describe.each(cases)('$name', ({ testCase }) => {
     }
   });
 
-  test('with any fault that can strike all is the same up to the event, and the fault is a landmark of its moment', () => {
+  test('with any possible fault, the run is the same up to the event, and the fault is a landmark', () => {
     for (const event of events.slice(1, 2)) {
       const faults = availableFaults(view, event, raftSystem);
       expect(faults.length).toBeGreaterThan(5);

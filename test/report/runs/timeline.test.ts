@@ -259,8 +259,9 @@ describe('faults of disks', () => {
     expect(text).toContain('stall the disk of node 1 for 3 ms');
     expect(text).toContain('hold back all messages from and to node 2 for 4 ms');
     expect(text).toContain('change a synced record on the disk of node 2, with a valid checksum');
-    expect(text).toMatch(
-      /replace the disk of node 3 with an empty one \(restart after 5 ms\); node 3 crashes \(all its writes were on disk\)/,
+    expect(text).toContain(
+      'replace the disk of node 3 with an empty one (restart after 5 ms); ' +
+        'node 3 crashes (all its writes were on disk)',
     );
   });
 });

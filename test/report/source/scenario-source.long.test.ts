@@ -44,7 +44,7 @@ const calm = broken.flatMap(([mutant, first, last]) => {
   });
 });
 
-test('there are calm cases to write out: in the chaos and after it, with triggers, with crashes that lose something', () => {
+test('the cases to write out have faults in the chaos and after it, triggers, and crashes that lose data', () => {
   expect(calm.length).toBeGreaterThan(15);
   const texts = calm.map(({ source }) => source.text).join('');
   for (const what of [

@@ -225,7 +225,10 @@ describe('what is refused', () => {
     [
       'a side that the point has not',
       withFaults({ when: { point: 'becomes-leader', nth: 1, side: 'durable' }, type: 'heal' }),
-      /^plan\.faults\[0\]\.when\.side must be "before" or "after", because becomes-leader is a cancelTimer\. Only writes become durable: grants-vote, /,
+      new RegExp(
+        String.raw`^plan\.faults\[0\]\.when\.side must be "before" or "after", ` +
+          String.raw`because becomes-leader is a cancelTimer\. Only writes become durable: grants-vote, `,
+      ),
     ],
     [
       'an unknown kind of message',

@@ -89,7 +89,7 @@ test('a rolling restart takes each node down once, one after the other, and neve
   expect(orders.size).toBeGreaterThan(50);
 });
 
-test('a swizzle clogs some nodes one after the other, and sets them free one after the other in orders of its own', () => {
+test('a swizzle clogs some nodes one after the other, and frees them in an order of its own', () => {
   const differ = SEEDS.map((seed) => {
     const clogs = series(seed, 5, 'swizzle-clog').filter(
       ({ node }, i, all) => all.findIndex((each) => each.node === node) === i,
