@@ -35,8 +35,9 @@ export function readExports(root, manifest) {
   });
   const all = described.flatMap(({ exports }) => exports);
   const isHelper = (symbol) => !all.some((each) => each.symbol === symbol) && isDeclaredIn(dist, symbol);
-  for (const each of all)
+  for (const each of all) {
     each.helpers = each.mentions.filter(isHelper).map((one) => describeExport(one, checker, dist));
+  }
   return described;
 }
 

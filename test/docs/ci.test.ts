@@ -8,7 +8,8 @@ test('all YAML in the docs is valid', () => {
   for (const name of readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' }).filter((each) =>
     each.endsWith('.md'),
   )) {
-    for (const [, text = ''] of readFileSync(join(root, 'docs', name), 'utf8').matchAll(/```yaml\n([^]*?)```/g))
+    for (const [, text = ''] of readFileSync(join(root, 'docs', name), 'utf8').matchAll(/```yaml\n([^]*?)```/g)) {
       expect(parse(text)).toBeTypeOf('object');
+    }
   }
 });

@@ -1,10 +1,11 @@
 // The examples in the README and in the tutorials: each command is run, and prints what is quoted below it.
 
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { folder, root } from '../cli/program.ts';
+import { textOf } from './markdown.ts';
 
 const main = join(root, 'dist', 'cli', 'main.js');
 
@@ -12,10 +13,6 @@ interface Example {
   readonly command: string;
   /** `...` stands for any number of lines. */
   readonly quoted: readonly string[];
-}
-
-function textOf(page: string): string {
-  return readFileSync(join(root, page), 'utf8');
 }
 
 function scriptsOf(page: string): readonly string[] {
@@ -72,8 +69,9 @@ function clone(): string {
   const place = folder();
   for (const name of ['examples', 'scenarios']) symlinkSync(join(root, name), join(place, name));
   // docs/guides/maelstrom.md says that the reader copies them.
-  for (const name of ['broadcast.mjs', 'raft.mjs'])
+  for (const name of ['broadcast.mjs', 'raft.mjs']) {
     copyFileSync(join(root, 'examples/maelstrom', name), join(place, name));
+  }
   return place;
 }
 
@@ -113,8 +111,6 @@ test('docs/guides/own-protocol.md quotes examples/counter.ts', () => {
 });
 
 test('docs/guides/own-consensus.md quotes the small Raft', () => {
-  const source = ['small-raft.ts', 'small-raft-system.ts']
-    .map((name) => readFileSync(join(root, 'test', 'support', name), 'utf8'))
-    .join('');
+  const source = ['small-raft.ts', 'small-raft-system.ts'].map((name) => textOf(`test/support/${name}`)).join('');
   expect(scriptsOf('docs/guides/own-consensus.md').filter((code) => !source.includes(code))).toEqual([]);
 });

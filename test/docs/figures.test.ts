@@ -44,7 +44,7 @@ function inEvidence(pattern: RegExp): number {
 }
 
 test('the table of mutants has a row for each mutant, and all of them are found', () => {
-  expect([...mutants.keys()].sort()).toEqual(raftSystem.mutants.map(({ id }) => id).sort());
+  expect(new Set(mutants.keys())).toEqual(new Set(raftSystem.mutants.map(({ id }) => id)));
   expect(found).toBe(mutants.size);
 });
 
