@@ -19,6 +19,10 @@ export default defineConfig({
   resolve: {
     alias: [
       { find: /^whitewater$/, replacement: fileURLToPath(new URL('./src/index.ts', import.meta.url)) },
+      {
+        find: /^whitewater\/campaign$/,
+        replacement: fileURLToPath(new URL('./src/campaign/engine/run-campaign.ts', import.meta.url)),
+      },
       { find: /^whitewater\//, replacement: fileURLToPath(new URL('./src/testing/', import.meta.url)) },
     ],
   },

@@ -5,12 +5,14 @@
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { CampaignFold, type SeedResult } from '../src/campaign/results/fold.ts';
-import { runBatch } from '../src/campaign/workers/batch.ts';
 import { settingsOf, subjectOf } from '../src/campaign/engine/prepare.ts';
-import type { CampaignRequest } from '../src/campaign/engine/request.ts';
 import { storedSummary } from '../src/campaign/engine/records/summary.ts';
+import type { CampaignRequest } from '../src/campaign/engine/request.ts';
+import { CampaignFold, type SeedResult } from '../src/campaign/results/fold.ts';
 import { Store } from '../src/campaign/store/store.ts';
+import { runBatch } from '../src/campaign/workers/batch.ts';
+import { packageCommandLine } from '../src/io/invocation.ts';
+import { WHOLE_PROCESS } from '../src/loading/whole-process.ts';
 
 const SEEDS = 3000;
 /** The number of results that a worker returns at once. */
@@ -35,13 +37,12 @@ const request: CampaignRequest = {
   known: undefined,
   shrinkAttempts: undefined,
   system: undefined,
-  onViolation: undefined,
-  heartbeatSeconds: undefined,
+  commandLine: packageCommandLine,
   queue: undefined,
   jobs: 1,
 };
 
-const subject = await subjectOf(request);
+const subject = await subjectOf(request, WHOLE_PROCESS);
 const { results, seconds: runSeconds } = timed(() => run());
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-bench-'));
 try {
@@ -91,7 +92,8 @@ function size(all: readonly SeedResult[]): void {
   store.close();
   const bytes = statSync(store.file).size;
   const again = new Store(store.folder, 'read');
-  const read = timed(() => ({ summary: storedSummary(again.read(1, { toTell: true }), store.folder) }));
+  const place = { out: store.folder, commandLine: packageCommandLine };
+  const read = timed(() => ({ summary: storedSummary(again.read(1, { forSummary: true }), place) }));
   print(
     `${MANY.toLocaleString('en')} outcomes: ${(bytes / 1e6).toFixed(0)} MB, written in ${seconds.toFixed(0)} s, ` +
       `read for show in ${read.seconds.toFixed(2)} s ` +

@@ -16,6 +16,7 @@ const entries = [
   'testing/vitest',
   'cli/main',
   'cli/program',
+  'campaign/engine/run-campaign',
   'campaign/workers/worker',
   'loading/histories/history-worker',
   'campaign/workers/process-worker',

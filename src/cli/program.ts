@@ -2,16 +2,16 @@
  * Parses the command line, runs the called command and reports wrong usage and errors. `commands.ts` lists
  * the commands.
  */
-import yargs, { type Argv } from 'yargs';
 import { present } from '../base/assert.ts';
 import { printable } from '../base/printable.ts';
-import { suggestion } from '../system-interface/nearest.ts';
+import { EXIT, usageError, WhitewaterError } from '../io/exit.ts';
+import { sourceStack } from '../io/source-stack.ts';
 import { programVersion } from '../run/version.ts';
+import { suggestion } from '../system-interface/nearest.ts';
 import type { Command } from './command.ts';
 import { COMMANDS, type Entry } from './commands.ts';
-import { CliError, EXIT, usageError } from '../io/exit.ts';
-import { sourceStack } from '../io/source-stack.ts';
-import { commandLine, programName } from '../io/invocation.ts';
+import { commandLine, programName } from './terminal/invocation.ts';
+import yargs, { type Argv } from 'yargs';
 
 /**
  * A shell uses this option to request completions. It is followed by the words of the command line, starting
@@ -42,7 +42,7 @@ export async function main(argv: readonly string[]): Promise<number> {
     await (await parserOf(argv)).parseAsync();
     return Number(process.exitCode ?? EXIT.passed);
   } catch (error) {
-    if (error instanceof CliError) {
+    if (error instanceof WhitewaterError) {
       process.stderr.write(`whitewater: ${error.message}\n`);
       return error.exitCode;
     }

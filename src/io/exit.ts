@@ -18,24 +18,24 @@ export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
  * An error for the user. Its message says what is wrong, where, which value was found, and what to do next.
  * It is printed without a stack trace.
  */
-export class CliError extends Error {
+export class WhitewaterError extends Error {
   readonly exitCode: ExitCode;
 
   constructor(message: string, exitCode: ExitCode) {
     super(message);
-    this.name = 'CliError';
+    this.name = 'WhitewaterError';
     this.exitCode = exitCode;
   }
 }
 
 /** Creates an error for invalid options or invalid input. */
-export function usageError(message: string): CliError {
-  return new CliError(message, EXIT.usage);
+export function usageError(message: string): WhitewaterError {
+  return new WhitewaterError(message, EXIT.usage);
 }
 
 /** Creates an error for problems of the machine, such as a full disk or a folder that cannot be written. */
-export function failure(message: string): CliError {
-  return new CliError(message, EXIT.failure);
+export function failure(message: string): WhitewaterError {
+  return new WhitewaterError(message, EXIT.failure);
 }
 
 /** Returns the message of a caught value, which need not be an Error. */

@@ -4,7 +4,7 @@
  */
 import { existsSync, statSync } from 'node:fs';
 import { printable } from '../base/printable.ts';
-import { type CliError, reasonOf, usageError } from './exit.ts';
+import { type WhitewaterError, reasonOf, usageError } from './exit.ts';
 
 /** The arguments and options that are paths of existing cases. */
 const CASES: readonly string[] = ['case', 'known', 'folder'];
@@ -39,7 +39,7 @@ export function kindOfPath(path: string): PathKind {
 }
 
 /** Explains why a file or folder cannot be read. */
-export function unreadable(path: string, error: unknown): CliError {
+export function unreadable(path: string, error: unknown): WhitewaterError {
   const isMissing = error instanceof Error && 'code' in error && error.code === 'ENOENT';
   return usageError(
     `${printable(path)}: ` +

@@ -1,27 +1,29 @@
 /**
  * Creates the commands that the program prints. They work when pasted in the current directory.
  */
-import { basename, delimiter, dirname, isAbsolute, relative, resolve } from 'node:path';
+import { isAbsolute, relative } from 'node:path';
 import { printable } from '../base/printable.ts';
 import { MAELSTROM } from './input-files.ts';
 
-/** Returns how this program was called: `whitewater`, `npx whitewater` or `node dist/cli/main.js`. */
-export function programName(): string {
-  const script = process.argv[1] ?? 'whitewater';
-  if (basename(script) !== 'whitewater') return `node ${shellWord(shown(script))}`;
-  const onPath = (process.env['PATH'] ?? '').split(delimiter).some((folder) => resolve(folder) === dirname(script));
-  if (process.env['npm_command'] === 'exec' || (!onPath && script.includes('node_modules'))) return 'npx whitewater';
-  return onPath ? 'whitewater' : shellWord(shown(script));
-}
+/** The words of a command line after the name of the program. */
+export type Words = readonly (string | number)[];
 
 /** Returns a command line of this program. Quotes words if necessary, and omits undefined ones. */
-export function commandLine(...words: readonly (string | number | undefined)[]): string {
-  const given = words.filter((word) => word !== undefined).map((word) => shellWord(String(word)));
-  return [programName(), ...given].join(' ');
+export type CommandLine = (...words: readonly (string | number | undefined)[]) => string;
+
+/** `program` is the text that starts the program in a shell. */
+export function commandsOf(program: string): CommandLine {
+  return (...words) => {
+    const given = words.filter((word) => word !== undefined).map((word) => shellWord(String(word)));
+    return [program, ...given].join(' ');
+  };
 }
 
+/** Creates commands that work wherever the package is installed. */
+export const packageCommandLine: CommandLine = commandsOf('npx whitewater');
+
 /** Returns an option and its value as words of a command line, or no words if there is no value. */
-export function flag(name: string, value: string | number | undefined): readonly (string | number)[] {
+export function flag(name: string, value: string | number | undefined): Words {
   return value === undefined ? [] : [name, value];
 }
 

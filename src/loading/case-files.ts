@@ -5,14 +5,14 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { hashText } from '../base/digest.ts';
 import { printable } from '../base/printable.ts';
-import { formatCase, parseCase } from '../run/cases/case.ts';
-import type { Case, StopAt } from '../run/cases/case-type.ts';
-import { problemText } from '../run/cases/problems.ts';
-import type { FixedValues, System } from '../system-interface/system.ts';
 import { readJson } from '../io/case-json.ts';
 import { failure, usageError } from '../io/exit.ts';
-import { DEFAULT_STOP_AT } from '../cli/options/options.ts';
 import { tryWrite } from '../io/whole-file.ts';
+import type { Case, StopAt } from '../run/cases/case-type.ts';
+import { formatCase, parseCase } from '../run/cases/case.ts';
+import { problemText } from '../run/cases/problems.ts';
+import type { FixedValues, System } from '../system-interface/system.ts';
+import { DEFAULT_STOP_AT } from './run-options.ts';
 
 /** The maximum number of problems that are printed for one file. The others are only counted. */
 const MOST_PROBLEMS = 5;

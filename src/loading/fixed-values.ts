@@ -11,7 +11,7 @@ import { planValues } from '../run/plans/plan-values.ts';
 import { problemText, shortJson } from '../run/cases/problems.ts';
 import { drawFixedPlan, drawPlan, type SwarmOptions } from '../run/plans/swarm.ts';
 import type { FixedValues, Problem, Profile, System } from '../system-interface/system.ts';
-import { type CliError, reasonOf, usageError } from '../io/exit.ts';
+import { type WhitewaterError, reasonOf, usageError } from '../io/exit.ts';
 import { jsonOf, leaves, membersOf, nameOf, planParts, valueOf } from './value-texts.ts';
 
 export interface GivenValues {
@@ -203,7 +203,11 @@ function latencyProblems(system: System, profile: Profile, fixed: FixedValues, s
   return [{ path: 'plan.network.latency.medianUs', problem, value: latencyUs }];
 }
 
-function refusal(problems: readonly Problem[], sources: ReadonlyMap<string, string>, profile: Profile): CliError {
+function refusal(
+  problems: readonly Problem[],
+  sources: ReadonlyMap<string, string>,
+  profile: Profile,
+): WhitewaterError {
   const named = problems.map((problem) => ({
     ...problem,
     path: nameOf(problem.path.replace(/^plan\./, '').split('.')),

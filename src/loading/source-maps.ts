@@ -1,4 +1,4 @@
-/** Makes stack traces name the user's own files instead of the compiled ones. The setting belongs to the whole thread. */
+/** Makes stack traces name the user's files instead of the compiled ones. A thread has only one such setting. */
 
 /** The number of scopes that need source maps, and the setting before the first of them. */
 const demand = { scopes: 0, before: false };

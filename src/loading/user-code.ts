@@ -1,6 +1,6 @@
 /** Loads code of the user, such as a scenario or a system, in a scope that the caller chooses. */
 import { pathToFileURL } from 'node:url';
-import { type CliError, usageError } from '../io/exit.ts';
+import { type WhitewaterError, usageError } from '../io/exit.ts';
 import { userErrorLine } from './user-error.ts';
 
 /** Decides how the process is protected from code of the user. `name` is the name of the code in messages. */
@@ -33,6 +33,6 @@ export async function importModule(file: string, name: string, scope: CodeScope)
 }
 
 /** Returns an error that says why and where a module could not be loaded. */
-export function loadError(error: unknown, name: string): CliError {
+export function loadError(error: unknown, name: string): WhitewaterError {
   return usageError(`${name}: the file can't be loaded:\n${userErrorLine(error)}`);
 }

@@ -1,21 +1,19 @@
 /**
  * Runs a prepared campaign, which is new or resumed, and saves its results.
  */
-import { printable } from '../../base/printable.ts';
-import type { CampaignSummary } from '../results/summary.ts';
-import type { Advice } from '../../report/terminal/advice.ts';
 import { EXIT, type ExitCode, reasonOf } from '../../io/exit.ts';
-import { handleInterrupt } from '../../cli/terminal/interrupt.ts';
-import type { Output } from '../../cli/terminal/output.ts';
+import type { Messages } from '../../io/messages.ts';
+import { knownSystems } from '../../loading/systems.ts';
+import type { Advice } from '../../report/terminal/advice.ts';
+import type { CampaignSummary } from '../results/summary.ts';
 import type { CampaignStatus, CampaignWriter } from '../store/campaign-writer.ts';
 import type { StoredSettings } from '../store/settings.ts';
-import { knownSystems } from '../../loading/systems.ts';
+import type { CampaignContext } from './context.ts';
 import { nextCommands } from './records/advice.ts';
 import { leaveRecord } from './records/leave-record.ts';
-import { environmentOf, runCommand } from '../../cli/campaign/on-violation.ts';
+import { exitCodeOf, summaryOf } from './records/summary.ts';
 import type { CampaignRequest, CampaignSubject } from './request.ts';
 import { type Begun, RunningCampaign } from './running-campaign.ts';
-import { exitCodeOf, summaryOf } from './records/summary.ts';
 
 /** Everything that is needed to run a campaign. */
 export interface Prepared {
@@ -31,26 +29,16 @@ export interface PreparedInStore extends Prepared {
   readonly writer: CampaignWriter;
 }
 
-export interface Finished {
-  readonly summary: CampaignSummary;
-  readonly next: Advice;
-  /** An error, for example of the disk. Null if there was none. */
-  readonly problem: string | null;
-}
-
 export interface Ended {
-  readonly code: ExitCode;
+  readonly exitCode: ExitCode;
   readonly summary: CampaignSummary;
 }
 
 /** How often the store records that the campaign is running, so that no other process continues it. */
 const BEAT_MS = 1000;
 
-/**
- * Runs the campaign, saves and prints its results, and reports new violations. Only then does the store mark
- * it as complete.
- */
-export async function conduct(prepared: Prepared, output: Output, tell: (finished: Finished) => void): Promise<Ended> {
+/** Runs the campaign, saves its results, and reports new violations. Only then does the store mark it as complete. */
+export async function conduct(prepared: Prepared, context: CampaignContext): Promise<Ended> {
   const { request, subject, writer, begun } = prepared;
   const beat = setInterval(() => {
     // Ignore the error: the next attempt to store results will fail too, and report it.
@@ -61,27 +49,38 @@ export async function conduct(prepared: Prepared, output: Output, tell: (finishe
     }
   }, BEAT_MS);
   try {
-    const running = new RunningCampaign(request, subject, writer, output, begun);
+    const running = new RunningCampaign(request, subject, writer, context, begun);
     await running.run();
-    const finished = finish(prepared, running, output);
-    tell(finished);
-    if (finished.problem !== null) output.warn(finished.problem);
+    const { summary, next, problem } = finish(prepared, running, context);
+    context.emit({ type: 'result', summary, next });
+    if (problem !== null) context.warn(problem);
     const isCut = running.interrupted || running.error !== null;
-    const isReported = !isCut && (await report(prepared, finished.summary, output));
-    const status = running.error !== null ? 'failed' : isReported ? 'ended' : 'interrupted';
-    if (writer?.isLost === false) end(writer, status, running, output);
-    const code =
-      isCut || isReported ? exitCodeOf(finished.summary, finished.problem, running.fold.broken) : EXIT.interrupted;
-    return { code, summary: finished.summary };
+    let isReported = false;
+    try {
+      isReported = !isCut && (await report(prepared, summary, context));
+    } finally {
+      const status = running.error !== null ? 'failed' : isReported ? 'ended' : 'interrupted';
+      if (writer?.isLost === false) end(writer, status, running, context);
+    }
+    const exitCode = isCut || isReported ? exitCodeOf(summary, problem, running.fold.broken) : EXIT.interrupted;
+    context.emit({ type: 'ended', exitCode });
+    return { exitCode, summary };
   } finally {
     clearInterval(beat);
   }
 }
 
+interface Finished {
+  readonly summary: CampaignSummary;
+  readonly next: Advice;
+  /** An error, for example of the disk. Null if there was none. */
+  readonly problem: string | null;
+}
+
 function finish(
   { request, subject, settings, writer, begun }: Prepared,
   running: RunningCampaign,
-  output: Output,
+  messages: Messages,
 ): Finished {
   const { fold, shrinking, cases, corpusSize, interrupted, wallSeconds, error } = running;
   const summary = summaryOf(settings, cases, {
@@ -98,51 +97,44 @@ function finish(
   const figures = fold.figures.figures(fold.coverage.curve());
   // Save the results even after an error or an interruption, unless another process has taken over the
   // campaign.
-  const unkept =
+  const unsaved =
     writer?.isLost === true
       ? null
-      : leaveRecord(request, { summary, figures, next }, knownSystems(subject.system), output);
-  return { summary, next, problem: error ?? unkept };
+      : leaveRecord(request, { summary, figures, next }, knownSystems(subject.system), messages);
+  return { summary, next, problem: error ?? unsaved };
 }
 
 function end(
   writer: CampaignWriter,
   status: CampaignStatus,
   { shrinking, error }: RunningCampaign,
-  output: Output,
+  messages: Messages,
 ): void {
   try {
     writer.end(status, shrinking.wallSeconds, error);
   } catch (failed) {
     // An earlier error of the store has already been reported.
-    if (error === null) output.warn(reasonOf(failed));
+    if (error === null) messages.warn(reasonOf(failed));
   }
 }
 
 /**
- * Runs the command of `--on-violation` for each new signature. If the user interrupts it, it returns false,
- * and the resumed campaign runs the interrupted command again.
+ * Calls `onViolation` for each new signature. If the campaign is interrupted meanwhile, it returns false, and the
+ * resumed campaign repeats the interrupted call.
  */
 async function report(
-  { request: { onViolation }, writer, begun }: Prepared,
+  { writer, begun }: Prepared,
   summary: CampaignSummary,
-  output: Output,
+  { onViolation, signal }: CampaignContext,
 ): Promise<boolean> {
+  if (onViolation === undefined) return true;
   const found = summary.violations.filter(
     ({ sameAs, signature }) => sameAs === null && begun?.campaign.reported.has(signature) !== true,
   );
-  if (onViolation === undefined || found.length === 0) return true;
-  const stop = new AbortController();
-  const ignoreInterrupt = handleInterrupt(() => {
-    stop.abort();
-  });
   for (const violation of found) {
-    const problem = await runCommand(onViolation, environmentOf(violation, summary, writer?.id ?? null), stop.signal);
-    if (stop.signal.aborted) break;
-    if (problem !== null)
-      output.warn(`--on-violation: the command failed for ${printable(violation.signature)}: ${problem}`);
+    if (!signal.aborted) await onViolation(violation, summary);
+    if (signal.aborted) return false;
     writer?.reported(violation.signature);
   }
-  ignoreInterrupt();
-  return !stop.signal.aborted;
+  return true;
 }

@@ -3,9 +3,9 @@
  */
 import { resolve } from 'node:path';
 import { shown } from '../../io/invocation.ts';
-import type { StoredSettings } from '../store/settings.ts';
 import { systemSource } from '../../loading/systems.ts';
-import type { CampaignRequest, Place } from './request.ts';
+import type { StoredSettings } from '../store/settings.ts';
+import type { CampaignRequest, Place, StorePlace } from './request.ts';
 
 /** Returns all settings that are stored, except those that depend on the system. */
 export function keptRequest(request: CampaignRequest): Omit<StoredSettings, 'setup' | 'knownSignatures' | 'merged'> {
@@ -45,8 +45,8 @@ export function keptRequest(request: CampaignRequest): Omit<StoredSettings, 'set
  * Returns the options of a stored campaign. `place` contains the options that do not affect the result, such
  * as the output folder.
  */
-export function requestOf(settings: StoredSettings, place: Partial<Place> & Pick<Place, 'out'>): CampaignRequest {
-  const { out, html = false, force = false, onViolation, heartbeatSeconds, queue, jobs = 1 } = place;
+export function requestOf(settings: StoredSettings, place: Partial<Place> & StorePlace): CampaignRequest {
+  const { out, html = false, force = false, commandLine, queue, jobs = 1 } = place;
   const {
     seeds,
     seconds,
@@ -82,8 +82,7 @@ export function requestOf(settings: StoredSettings, place: Partial<Place> & Pick
     continues: false,
     html,
     force,
-    onViolation,
-    heartbeatSeconds,
+    commandLine,
     queue,
     jobs,
   };

@@ -4,13 +4,13 @@
  */
 import { resolve } from 'node:path';
 import { printable } from '../../base/printable.ts';
-import { checkMutant, profileOf, swarmOptions } from '../../cli/options/options.ts';
-import type { Output } from '../../cli/terminal/output.ts';
 import { usageError } from '../../io/exit.ts';
 import { shown } from '../../io/invocation.ts';
 import { trapped } from '../../io/trap.ts';
+import { checkValues } from '../../loading/fixed-values.ts';
+import { checkMutant, profileOf, swarmOptions } from '../../loading/run-options.ts';
 import { knownSystems, loadSystem, systemSource, type SystemSource } from '../../loading/systems.ts';
-import { runUserCode, WHOLE_PROCESS } from '../../loading/whole-process.ts';
+import type { CodeScope } from '../../loading/user-code.ts';
 import { whyUnreachable } from '../mutants/unreachable.ts';
 import { programVersion } from '../../run/version.ts';
 import { findVariant } from '../../system-interface/variants.ts';
@@ -18,6 +18,7 @@ import type { StoredSettings } from '../store/settings.ts';
 import type { Store } from '../store/store.ts';
 import type { CampaignRow } from '../store/stored-campaign.ts';
 import { runSeed } from '../workers/batch.ts';
+import type { CampaignContext } from './context.ts';
 import { keptRequest } from './kept-request.ts';
 import { knownBugs } from './known-cases.ts';
 import { checkFolder } from './records/leave-record.ts';
@@ -25,16 +26,16 @@ import { type CampaignRequest, type CampaignSubject, DEFAULT_SHRINK_ATTEMPTS } f
 import { subjectName } from './subject-name.ts';
 
 /** Loads the system of a request, without the known bugs. */
-export async function subjectOf(request: CampaignRequest): Promise<CampaignSubject> {
+export async function subjectOf(request: CampaignRequest, scope: CodeScope): Promise<CampaignSubject> {
   const source = systemSource(request.system);
   if (request.queue !== undefined) await checkQueue(request.queue, source);
-  const system = await loadSystem(source, WHOLE_PROCESS);
+  const system = await loadSystem(source, scope);
   return {
     source,
     system,
     profile: profileOf(system, request.profile),
     known: new Map(),
-    userCode: `--system ${request.system ?? ''}`,
+    runUserCode: (body) => scope.run(`--system ${request.system ?? ''}`, body),
   };
 }
 
@@ -50,18 +51,17 @@ async function checkQueue(queue: string, source: SystemSource): Promise<void> {
 }
 
 /** Loads the system and the known bugs of a new campaign. Throws if the options are invalid. */
-export async function newSubject(request: CampaignRequest, output: Output): Promise<CampaignSubject> {
-  const subject = await subjectOf(request);
-  const { system, profile, userCode } = subject;
-  const { mutant, nodes, fixed, fixedBy = new Map(), guided, known } = request;
+export async function newSubject(request: CampaignRequest, context: CampaignContext): Promise<CampaignSubject> {
+  const subject = await subjectOf(request, context.scope);
+  const { system, profile, runUserCode } = subject;
+  const { mutant, nodes, fixed, fixedBy = new Map<string, string>(), guided, known } = request;
   checkMutant(system, mutant);
   if (fixed !== undefined) {
-    const { checkValues } = await import('../../loading/fixed-values.ts');
-    runUserCode(userCode, () => {
+    runUserCode(() => {
       checkValues(system, profile, swarmOptions(mutant, nodes, fixed), fixedBy);
     });
   }
-  checkFolder(request, knownSystems(system), output.reporterFiles());
+  checkFolder(request, knownSystems(system), context.reporterFiles);
   if (guided && system.cover === undefined) {
     throw usageError(
       `--guided: ${system.name} does not say which situations its clusters are in (it has no \`cover\`); ` +
@@ -71,19 +71,19 @@ export async function newSubject(request: CampaignRequest, output: Output): Prom
   const { checkersOff = [] } = system;
   if (checkersOff.length > 0) {
     const names = checkersOff.map(({ name, missing }) => `${name} (${missing.join(', ')})`);
-    output.note(
+    context.note(
       `${printable(system.name)} does not describe everything that checkers need, so these are off: ` +
         `${printable(names.join(', '))}`,
     );
   }
   if (system.isRepeatable === false) {
-    output.note(
+    context.note(
       `the runs of ${printable(subjectName(system, request.system))} can't be repeated, ` +
         'so they are judged and recorded, but not shrunk',
     );
   }
   if (known === undefined) return subject;
-  return { ...subject, known: knownBugs(known, subject, mutant, knownSystems(system), output) };
+  return { ...subject, known: knownBugs(known, subject, mutant, knownSystems(system), context) };
 }
 
 export function settingsOf(request: CampaignRequest, { system, profile, known }: CampaignSubject): StoredSettings {
@@ -112,7 +112,7 @@ export function whatChanged(
   store: Store,
   row: CampaignRow,
   request: CampaignRequest,
-  { source, system, profile, userCode }: CampaignSubject,
+  { source, system, profile, runUserCode }: CampaignSubject,
 ): string | null {
   if (row.program_version !== programVersion) {
     return (
@@ -128,7 +128,7 @@ export function whatChanged(
   const first = store.firstOutcomes(row.id);
   if (first.length === 0 && row.seeds > 0) return 'the program failed on all of its seeds';
   const other = first.find(({ seed, digest }) => {
-    const result = runUserCode(userCode, () => trapped(() => runSeed({ spec, from: seed, count: 1 }, seed, system)));
+    const result = runUserCode(() => trapped(() => runSeed({ spec, from: seed, count: 1 }, seed, system)));
     return result.type === 'broken' || result.outcome.digest !== digest;
   });
   return other === undefined

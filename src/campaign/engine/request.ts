@@ -1,4 +1,5 @@
-/** The options of `campaign`, and the system that it tests. */
+/** The complete options of a campaign, and the system that it tests. */
+import type { CommandLine } from '../../io/invocation.ts';
 import type { SystemSource } from '../../loading/systems.ts';
 import type { StopAt } from '../../run/cases/case-type.ts';
 import type { FixedValues, Profile, System } from '../../system-interface/system.ts';
@@ -6,6 +7,14 @@ import type { Seeds, Shard } from '../results/shard.ts';
 
 /** The default limit for attempts to shrink one kind of violation. Most cases need only a few hundred. */
 export const DEFAULT_SHRINK_ATTEMPTS = 5000;
+/** The default folder for the store and the cases of a campaign. */
+export const DEFAULT_OUT = 'reports';
+
+/** The highest values of options. */
+export const MOST_ATTEMPTS = 1_000_000_000;
+export const MOST_JOBS = 512;
+export const MOST_NODES = 15;
+export const HIGHEST_FIRST_SEED = 2 ** 52;
 
 export interface CampaignRequest {
   /** Undefined: no limit except the time. */
@@ -43,21 +52,19 @@ export interface CampaignRequest {
    * The words of another command that has started this campaign, without those that say which seeds to run. Absent:
    * `campaign` was used.
    */
-  readonly calledAs?: readonly string[];
-  /** A command that is run for each new kind of violation. */
-  readonly onViolation: string | undefined;
-  /** The interval between status lines. Undefined: none. */
-  readonly heartbeatSeconds: number | undefined;
+  readonly calledAs?: readonly string[] | undefined;
+  /** Creates the commands in results and messages. */
+  readonly commandLine: CommandLine;
   /** The address of a Redis server whose workers run the seeds. Undefined: threads of this process. */
   readonly queue: string | undefined;
   readonly jobs: number;
 }
 
 /** The options that do not affect the result of a campaign. */
-export type Place = Pick<
-  CampaignRequest,
-  'out' | 'html' | 'force' | 'onViolation' | 'heartbeatSeconds' | 'queue' | 'jobs'
->;
+export type Place = Pick<CampaignRequest, 'out' | 'html' | 'force' | 'queue' | 'jobs' | 'commandLine'>;
+
+/** The part of a place that is needed to read and describe stored campaigns. */
+export type StorePlace = Pick<Place, 'out' | 'commandLine'>;
 
 /** The system that a campaign tests, and its known bugs. */
 export interface CampaignSubject {
@@ -65,8 +72,8 @@ export interface CampaignSubject {
   readonly system: System;
   readonly profile: Profile;
   readonly known: KnownBugs;
-  /** The option that names the system, for the error message if its code ends the process. */
-  readonly userCode: string;
+  /** Calls `body`, which may call code of the system, in the scope of the caller. */
+  readonly runUserCode: <T>(body: () => T) => T;
 }
 
 /** For each signature of a known bug, the first file that shows it. */

@@ -3,20 +3,21 @@
  * derived from the store, so the campaign can be stopped or killed at any time, and started again.
  */
 import { join } from 'node:path';
-import type { CampaignSummary } from '../results/summary.ts';
-import type { Profile, System } from '../../system-interface/system.ts';
 import { shown } from '../../io/invocation.ts';
-import { profileOf } from '../../cli/options/options.ts';
-import type { Output } from '../../cli/terminal/output.ts';
+import type { Messages } from '../../io/messages.ts';
+import { profileOf } from '../../loading/run-options.ts';
+import { valueTexts } from '../../loading/value-texts.ts';
+import type { Profile, System } from '../../system-interface/system.ts';
+import type { CampaignSummary } from '../results/summary.ts';
 import type { RoundOf, Series } from '../store/series.ts';
 import type { Store } from '../store/store.ts';
-import { valueTexts } from '../../loading/value-texts.ts';
-import { goOn } from '../../cli/campaign/campaign.ts';
 import type { PreparedInStore } from './conduct.ts';
+import type { CampaignContext } from './context.ts';
 import { requestOf } from './kept-request.ts';
 import { settingsOf, whatChanged } from './prepare.ts';
-import type { CampaignRequest, CampaignSubject } from './request.ts';
 import { storedCases } from './records/saved-cases.ts';
+import type { CampaignRequest, CampaignSubject } from './request.ts';
+import { prepareResumed } from './start.ts';
 
 /** The default duration of a round. */
 const ROUND_SECONDS = 600;
@@ -36,7 +37,7 @@ export class Rounds {
   private last: number | undefined;
   private isCut: boolean;
 
-  constructor(request: CampaignRequest, subject: CampaignSubject, store: Store, output: Output) {
+  constructor(request: CampaignRequest, subject: CampaignSubject, store: Store, messages: Messages) {
     const { system, profile } = subject;
     this.request = request;
     this.subject = subject;
@@ -52,7 +53,7 @@ export class Rounds {
             profile: profileOf(system, row.profile),
           });
     if (changed !== null)
-      output.note(
+      messages.note(
         `campaign ${this.last ?? ''}: ${changed}; ` +
           'so all seeds are run again, and violations that were found before count as new',
       );
@@ -65,13 +66,13 @@ export class Rounds {
   }
 
   /** Returns the interrupted round, or a new one. It lasts at most `secondsLeft`. */
-  async next(secondsLeft: number, output: Output): Promise<PreparedInStore> {
+  async next(secondsLeft: number, context: CampaignContext): Promise<PreparedInStore> {
     const { request, store, series, round, last } = this;
     const newest = series.last();
     if (newest !== undefined && (newest !== last || this.isCut)) await store.refuseRunning(newest);
     if (this.isCut && newest !== undefined) {
       this.isCut = false;
-      const cut = await goOn(store, store.row(newest), request, output);
+      const cut = await prepareResumed(store, store.row(newest), request, context);
       const most = (cut.begun?.campaign.row.wall_seconds ?? 0) + secondsLeft;
       return { ...cut, request: { ...cut.request, seconds: finite(Math.min(cut.request.seconds ?? Infinity, most)) } };
     }

@@ -2,29 +2,23 @@
  * A running campaign: it runs the seeds, then shrinks the violations. All results are stored at once, so that
  * an interrupted campaign can continue where it stopped.
  */
-import { printable } from '../../base/printable.ts';
-import { CampaignFold, type Finding, type SeedResult } from '../results/fold.ts';
+import { WhitewaterError, EXIT } from '../../io/exit.ts';
+import { swarmOptions } from '../../loading/run-options.ts';
 import type { KeptPlan } from '../guidance/corpus.ts';
 import { GuidedSearch } from '../guidance/guided-search.ts';
-import type { Case } from '../../run/cases/case-type.ts';
-import { caseOf, drawCase } from '../../run/plans/swarm.ts';
-import { type BatchTask, isEndless, runBatch, type SeedPool, SEEDS, type SeedSpec } from '../workers/batch.ts';
-import { BatchSize } from '../workers/batch-size.ts';
-import { readCase } from '../../loading/case-files.ts';
-import { CliError, EXIT } from '../../io/exit.ts';
-import { startHeartbeat } from '../../cli/terminal/heartbeat.ts';
-import { handleInterrupt } from '../../cli/terminal/interrupt.ts';
-import { swarmOptions } from '../../cli/options/options.ts';
-import type { Output } from '../../cli/terminal/output.ts';
-import { type OwnThread, WorkerPool } from '../workers/pool.ts';
-import { writeRecording } from '../../loading/pages/page-writer.ts';
-import { type ProgressState, showProgress, spanText } from '../../cli/terminal/progress.ts';
+import { CampaignFold, type Finding, type SeedResult } from '../results/fold.ts';
 import type { CampaignWriter } from '../store/campaign-writer.ts';
 import type { StoredCampaign } from '../store/stored-campaign.ts';
-import { knownSystems } from '../../loading/systems.ts';
+import { BatchSize } from '../workers/batch-size.ts';
+import { type BatchTask, isEndless, type SeedPool, SEEDS } from '../workers/batch.ts';
+import type { CampaignContext } from './context.ts';
+import type { CampaignProgress } from './events.ts';
+import { FindingCases } from './records/finding-cases.ts';
+import { savedCases, type SavedCases } from './records/saved-cases.ts';
 import type { CampaignRequest, CampaignSubject } from './request.ts';
-import { type SavedCases, savedCases } from './records/saved-cases.ts';
 import { resultsInOrder } from './seed-driver.ts';
+import { openSeedPool, seedBatchSize, seedSpecOf } from './seed-pool.ts';
+import { seedsProgress } from './seeds-progress.ts';
 import { CampaignShrinking } from './shrinking.ts';
 
 /** The duration of a campaign without a given number of seeds or time. */
@@ -32,11 +26,7 @@ const DEFAULT_SECONDS = 30;
 /** The campaign stops after the program itself has failed on this many seeds. */
 const MOST_BROKEN = 50;
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
-/**
- * The target duration of a batch for workers on other machines. It is longer than usual, so that a thousand
- * workers cause only a thousand batches a second.
- */
-const QUEUED_BATCH_MS = 1000;
+const PROGRESS_MS = 200;
 
 /** The stored results of a campaign that is continued. */
 export interface Begun {
@@ -55,7 +45,8 @@ export class RunningCampaign {
   private readonly request: CampaignRequest;
   private readonly subject: CampaignSubject;
   private readonly writer: CampaignWriter | null;
-  private readonly output: Output;
+  private readonly context: CampaignContext;
+  private readonly findings: FindingCases;
   private readonly mostSeconds: number;
   /** Null unless the campaign is guided. */
   private readonly search: GuidedSearch | null;
@@ -76,7 +67,7 @@ export class RunningCampaign {
     request: CampaignRequest,
     subject: CampaignSubject,
     writer: CampaignWriter | null,
-    output: Output,
+    context: CampaignContext,
     begun: Begun | null,
   ) {
     const { guided, mutant, nodes, fixed, stopAt, from, seeds, seconds } = request;
@@ -84,7 +75,7 @@ export class RunningCampaign {
     this.request = request;
     this.subject = subject;
     this.writer = writer;
-    this.output = output;
+    this.context = context;
     this.cases = savedCases(request, { system: system.name, profile: profile.name }, known.values());
     this.fold = begun?.campaign.fold ?? new CampaignFold(from, new Set(known.keys()), stopAt);
     this.seedsOver = begun?.campaign.row.seeds_over ?? false;
@@ -93,77 +84,52 @@ export class RunningCampaign {
     this.mostSeconds = seconds ?? (seeds === undefined ? DEFAULT_SECONDS : Infinity);
     const setup = { system, profile, swarm: swarmOptions(mutant, nodes, fixed), stopAt, from };
     this.search = guided ? new GuidedSearch(setup, this.fold.coverage, this.fold.nextSeed, begun?.corpus) : null;
-    this.shrinking = new CampaignShrinking(request, subject, writer, output, begun?.campaign);
+    this.shrinking = new CampaignShrinking(request, subject, writer, context, begun?.campaign);
+    this.findings = new FindingCases(setup, this.search, this.cases, this.shrinking);
   }
 
   /** Runs the campaign until it is complete, interrupted, or stopped by an error. */
   async run(): Promise<void> {
-    const { request, output, shrinking } = this;
+    const { request, subject, context, shrinking } = this;
     if (!this.seedsOver) this.startMs = performance.now();
-    const pool = await this.openPool();
-    const ignoreInterrupt = handleInterrupt(() => {
-      output.note('ending cleanly; press Ctrl-C again to end at once');
+    const pool = await openSeedPool(request, subject, context, (message) => {
+      this.error ??= message;
+    });
+    const interrupt = (): void => {
       this.interrupted = true;
       pool.hurry();
       shrinking.hurry();
-    });
-    const state = (): ProgressState => shrinking.progress() ?? this.progress();
-    const hideProgress = showProgress(output, state);
-    const stopHeartbeat = startHeartbeat(request.heartbeatSeconds, output, () => state().text);
+    };
+    const reportProgress = (): void => {
+      context.emit(this.progress());
+    };
+    context.signal.addEventListener('abort', interrupt);
+    if (context.signal.aborted) interrupt();
+    const timer = setInterval(reportProgress, PROGRESS_MS);
     try {
-      this.attempt(() => {
-        this.noteStored();
-      });
-      if (!this.seedsOver) await this.runAll(pool);
-      await pool.close();
-      if (this.mayGoOn())
-        await shrinking
-          .run(() => this.interrupted)
-          .catch((error: unknown) => {
-            this.fail(error);
-          });
+      context.emit({ type: 'started', id: this.writer?.id ?? null });
+      reportProgress();
+      await this.runPhases(pool);
+      reportProgress();
     } finally {
+      context.signal.removeEventListener('abort', interrupt);
+      clearInterval(timer);
       await pool.close();
-      hideProgress();
-      stopHeartbeat();
-      ignoreInterrupt();
+      context.emit({ type: 'stopped' });
     }
   }
 
-  /** Returns threads of this process, or workers on other machines. */
-  private async openPool(): Promise<SeedPool> {
-    const {
-      request: { queue: url, jobs, seeds = Infinity },
-      output,
-    } = this;
-    const threads = Math.min(jobs, seeds);
-    if (url === undefined)
-      return new WorkerPool(SEEDS, { jobs: threads, source: this.subject.source, warn: output.warn }, this.ownThread());
-    const { openQueuePool } = await import('../queue/queue-pool.ts');
-    return openQueuePool({
-      url,
-      spec: this.spec(),
-      threads,
-      output,
-      failed: (message) => {
-        this.error ??= message;
-      },
+  private async runPhases(pool: SeedPool): Promise<void> {
+    this.attempt(() => {
+      this.findings.resume(this.fold.findings);
     });
-  }
-
-  /** Only a built-in system can run in this thread. A user's system may never return, or end the process. */
-  private ownThread(): OwnThread<BatchTask, SeedResult> | null {
-    const {
-      subject: { source, system },
-      request: { seeds = Infinity },
-    } = this;
-    return source.type !== 'name' ? null : { items: seeds, run: (task) => runBatch(task, system) };
-  }
-
-  /** Batches for other machines are larger. If runs can't be repeated, each may take as long as its virtual time. */
-  private batchSize(): BatchSize {
-    const firstBatch = this.subject.system.isRepeatable === false ? 1 : undefined;
-    return new BatchSize(this.request.queue === undefined ? undefined : QUEUED_BATCH_MS, firstBatch);
+    if (!this.seedsOver) await this.runAll(pool);
+    await pool.close();
+    try {
+      if (this.mayGoOn()) await this.shrinking.run(() => this.interrupted);
+    } catch (error) {
+      this.fail(error);
+    }
   }
 
   /** The total time for running seeds. */
@@ -199,12 +165,12 @@ export class RunningCampaign {
 
   private async runSeeds(pool: SeedPool): Promise<void> {
     const { nextSeed: from } = this.fold;
-    await this.runTask(pool, { from, count: this.end() - from }, this.batchSize());
+    await this.runTask(pool, { from, count: this.end() - from }, seedBatchSize(this.request, this.subject));
   }
 
   /** Runs one generation after the other, because each one depends on the results of those before. */
   private async runGenerations(search: GuidedSearch, pool: SeedPool): Promise<void> {
-    const size = this.batchSize();
+    const size = seedBatchSize(this.request, this.subject);
     while (this.fold.nextSeed < this.end() && !this.mustStop()) {
       const { nextSeed: from } = this.fold;
       const plans = search.nextGeneration().slice(0, this.end() - from);
@@ -219,20 +185,21 @@ export class RunningCampaign {
   private async runTask(pool: SeedPool, range: Omit<BatchTask, 'spec'>, size: BatchSize): Promise<void> {
     const { stopAt, stopOnFirst } = this.request;
     const until = stopAt === 'end' ? 'any' : stopAt;
-    const task: BatchTask = { ...range, spec: this.spec(), ...(stopOnFirst ? { until } : {}) };
+    const task: BatchTask = {
+      ...range,
+      spec: seedSpecOf(this.request, this.subject),
+      ...(stopOnFirst ? { until } : {}),
+    };
     for await (const results of resultsInOrder(pool, task, size, () => this.mustStop())) {
       for (const result of results) {
         const finding = this.fold.add(result);
-        if (finding !== null)
-          this.attempt(() => {
-            this.keep(finding, result.type === 'ran' ? result.recording : undefined);
-          });
+        if (finding !== null) this.keep(finding, result);
         this.learn(result);
       }
       this.stopped = results.some((result) => SEEDS.ends(task, result));
       const endless = results.find((result) => isEndless(result, task.spec.known));
       if (endless !== undefined)
-        this.output.warn(`the campaign ends with seed ${endless.seed}, because the code under test did not return`);
+        this.context.warn(`the campaign ends with seed ${endless.seed}, because the code under test did not return`);
       this.seedsOver = this.stopped;
       if (this.search === null) this.commit();
     }
@@ -248,43 +215,12 @@ export class RunningCampaign {
     return seeds === undefined ? Number.MAX_SAFE_INTEGER : from + seeds;
   }
 
-  /** Saves the case of a failing run, and schedules it for shrinking. */
-  private keep(finding: Finding, recording?: string): void {
-    const {
-      seed,
-      violation: { checker, signature },
-      digest,
-    } = finding;
-    const testCase = this.caseOf(seed);
-    this.cases.save(seed, { ...testCase, expect: { checker, signature, digest } });
-    if (recording !== undefined) {
-      writeRecording(this.cases.pageOf(seed), testCase, recording, digest);
-      return;
-    }
-    this.shrinking.note(finding, testCase, this.cases.pathOf(seed));
-  }
-
-  /**
-   * Schedules the violations of a resumed campaign for shrinking. The plan of a guided run exists only in its
-   * saved case; other cases are drawn again from the seed.
-   */
-  private noteStored(): void {
-    for (const finding of this.fold.findings) {
-      const { seed } = finding;
-      const isThere = this.cases.find(seed).file !== null;
-      if (isThere)
-        this.shrinking.note(
-          finding,
-          this.search === null ? this.caseOf(seed) : this.storedCase(seed),
-          this.cases.pathOf(seed),
-        );
-      else if (this.search === null) this.keep(finding);
-    }
-  }
-
-  private storedCase(seed: number): Case {
-    const { expect: _, ...testCase } = readCase(this.cases.pathOf(seed), knownSystems(this.subject.system)).testCase;
-    return testCase;
+  private keep(finding: Finding, result: SeedResult): void {
+    this.attempt(() => {
+      this.findings.keep(finding, result.type === 'ran' ? result.recording : undefined);
+    });
+    const { checker, signature, message } = finding.violation;
+    this.context.emit({ type: 'violation', seed: finding.seed, checker, signature, message });
   }
 
   /**
@@ -300,7 +236,7 @@ export class RunningCampaign {
     const isUndecided = this.fold.undecided.at(-1)?.seed === result.seed;
     if (isUndecided)
       this.attempt(() => {
-        this.cases.save(result.seed, this.caseOf(result.seed));
+        this.cases.save(result.seed, this.findings.caseOf(result.seed));
       });
   }
 
@@ -321,7 +257,7 @@ export class RunningCampaign {
 
   /** Ends the campaign after an error such as a full disk. The results so far are kept. */
   private fail(error: unknown): void {
-    if (!(error instanceof CliError) || error.exitCode !== EXIT.failure) throw error;
+    if (!(error instanceof WhitewaterError) || error.exitCode !== EXIT.failure) throw error;
     this.error ??= error.message;
   }
 
@@ -330,42 +266,12 @@ export class RunningCampaign {
     return this.error === null && !this.interrupted;
   }
 
-  private spec(): SeedSpec {
-    const {
-      request: { mutant, nodes, fixed, stopAt },
-      subject: { source, profile, known },
-    } = this;
-    const swarm = swarmOptions(mutant, nodes, fixed);
-    return { source, profile: profile.name, stopAt, swarm, measures: true, known: new Set(known.keys()) };
-  }
-
-  private caseOf(seed: number): Case {
-    const {
-      request: { mutant, nodes, fixed, stopAt },
-      subject: { system, profile },
-      search,
-    } = this;
-    return search === null
-      ? drawCase(system, profile, seed, stopAt, swarmOptions(mutant, nodes, fixed))
-      : caseOf(search.planOf(seed), stopAt);
-  }
-
-  private progress(): ProgressState {
-    const {
-      fold: { seeds, failed, knownFailures },
-      wallSeconds: seconds,
-      request,
-      mostSeconds,
-      writer,
-    } = this;
-    const rate = seeds / Math.max(seconds, 0.001);
-    const wanted = request.seeds ?? Infinity;
-    const leftSeconds = Math.min(mostSeconds - seconds, seeds === 0 ? Infinity : (wanted - seeds) / rate);
-    const left = Number.isFinite(leftSeconds) ? `${spanText(leftSeconds)} left` : '...';
-    const ofKnown = this.subject.known.size === 0 ? '' : ` (${knownFailures} known)`;
-    const count = `${failed === 1 ? '1 violation' : `${failed} violations`}${ofKnown}`;
-    const name = `${writer === null ? '' : `campaign ${writer.id}, `}${printable(this.subject.profile.name)}`;
-    const text = `${name} | ${seeds} ${request.guided ? 'runs' : 'seeds'}, ${Math.round(rate)}/s | ${count} | ${left}`;
-    return { part: Math.max(seconds / mostSeconds, seeds / wanted), text };
+  private progress(): CampaignProgress {
+    const { fold, request, subject, wallSeconds, mostSeconds, writer } = this;
+    const shrinking = this.shrinking.progress();
+    const { part, text } =
+      shrinking ?? seedsProgress(request, subject, { id: writer?.id ?? null, fold, wallSeconds, mostSeconds });
+    const phase = shrinking === null ? 'seeds' : 'shrinking';
+    return { type: 'progress', phase, part: Math.min(1, part), text, seeds: fold.seeds, failed: fold.failed };
   }
 }

@@ -5,13 +5,11 @@
  */
 import { basename, dirname } from 'node:path';
 import { printable } from '../../base/printable.ts';
-import type { Output } from '../../cli/terminal/output.ts';
-import type { ProgressState } from '../../cli/terminal/progress.ts';
 import { beyondCalm } from '../../debug/shrink/measure.ts';
 import { shown } from '../../io/invocation.ts';
+import type { ProgressState } from '../../io/progress.ts';
 import { trapped } from '../../io/trap.ts';
 import { saveCase, shrunkName } from '../../loading/case-files.ts';
-import { runUserCode } from '../../loading/whole-process.ts';
 import { scenarioSource } from '../../report/source/scenario-source.ts';
 import type { Case } from '../../run/cases/case-type.ts';
 import { findTarget, type ViolatingRun } from '../../run/target.ts';
@@ -23,6 +21,7 @@ import type { StoredCampaign, StoredShrunk } from '../store/stored-campaign.ts';
 import { CASES, type CasesTask, type CaseTrial } from '../workers/case-trials.ts';
 import { WorkerPool } from '../workers/pool.ts';
 import { type Shrinking, shrinkingOf } from '../workers/shrink-on-pool.ts';
+import type { CampaignContext } from './context.ts';
 import { type CampaignRequest, type CampaignSubject, DEFAULT_SHRINK_ATTEMPTS } from './request.ts';
 import { shrunkResult } from './shrunk-result.ts';
 
@@ -48,7 +47,7 @@ export class CampaignShrinking {
   private readonly request: CampaignRequest;
   private readonly subject: CampaignSubject;
   private readonly writer: CampaignWriter | null;
-  private readonly output: Output;
+  private readonly context: CampaignContext;
   /** The cases to shrink by signature, in the order of their seeds. */
   private readonly waiting = new Map<string, Waiting>();
   private pool: WorkerPool<CasesTask, CaseTrial> | null = null;
@@ -60,13 +59,13 @@ export class CampaignShrinking {
     request: CampaignRequest,
     subject: CampaignSubject,
     writer: CampaignWriter | null,
-    output: Output,
+    context: CampaignContext,
     begun?: StoredCampaign,
   ) {
     this.request = request;
     this.subject = subject;
     this.writer = writer;
-    this.output = output;
+    this.context = context;
     this.shrunk = new Map(begun?.shrunk);
     this.wallSeconds = begun?.row.wall_seconds_shrinking ?? 0;
   }
@@ -90,7 +89,8 @@ export class CampaignShrinking {
     const pool = new WorkerPool(CASES, {
       jobs: this.request.jobs,
       source: this.subject.source,
-      warn: this.output.warn,
+      warn: this.context.warn,
+      reserve: this.context.reserve,
     });
     this.pool = pool;
     try {
@@ -125,7 +125,7 @@ export class CampaignShrinking {
     const {
       subject: { system, source },
       request: { shrinkAttempts: attempts },
-      output,
+      context,
     } = this;
     const {
       finding: { violation },
@@ -133,14 +133,14 @@ export class CampaignShrinking {
       file,
     } = waiting;
     if ([LibraryOverrun, EndlessLoop].some(({ name }) => violation.signature.includes(name))) {
-      output.warn(
+      context.warn(
         `${printable(shown(file))}: not shrunk, because each attempt would reach the limit of time or memory`,
       );
       return;
     }
     const found = this.user(() => findTarget(testCase, system, violation.checker));
     if (found?.violation.signature !== violation.signature) {
-      output.warn(
+      context.warn(
         `${printable(shown(file))}: replaying the case did not reproduce ${printable(violation.signature)}, ` +
           'so it was not shrunk; check with replay --verify whether its runs differ',
       );
@@ -173,7 +173,7 @@ export class CampaignShrinking {
 
   /** Calls code that may belong to a system of the user. */
   private user<T>(body: () => T): T {
-    return runUserCode(this.subject.userCode, () => trapped(body));
+    return this.subject.runUserCode(() => trapped(body));
   }
 }
 

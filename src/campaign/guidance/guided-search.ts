@@ -102,7 +102,7 @@ export class GuidedSearch {
         swarm: this.systemSwarm,
         stream,
         mate: () => this.corpus.pick(stream),
-        stranger: () => drawPlan(system, profile, STRANGERS + stream.next(), swarm),
+        freshPlan: () => drawPlan(system, profile, FRESH_SEEDS + stream.next(), swarm),
       },
       `guided/${from}/${number}`,
     );
@@ -115,4 +115,4 @@ export class GuidedSearch {
 }
 
 /** Higher than any seed that a user would choose. */
-const STRANGERS = 0x10_0000_0000_0000;
+const FRESH_SEEDS = 0x10_0000_0000_0000;

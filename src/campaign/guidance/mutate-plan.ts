@@ -18,7 +18,7 @@ export interface MutationContext {
   /** Picks another plan from the corpus. */
   readonly mate: () => Plan;
   /** Draws a new plan with the swarm. */
-  readonly stranger: () => Plan;
+  readonly freshPlan: () => Plan;
 }
 
 /** Returns null if the mutation does not apply to the plan. */
@@ -67,8 +67,8 @@ const repeatOne: Mutator = (plan, { stream }) =>
   });
 
 /** Adds one to three groups of faults from a newly drawn plan. */
-const addSome: Mutator = (plan, { stream, stranger }) => {
-  const { groups } = sortFaults(stranger().faults);
+const addSome: Mutator = (plan, { stream, freshPlan }) => {
+  const { groups } = sortFaults(freshPlan().faults);
   if (groups.length === 0) return null;
   const added = Array.from({ length: 1 + stream.below(3) }, () => fitted(stream.pick(groups), plan.nodes));
   const faults = added.flatMap((group) => group ?? []);
@@ -88,8 +88,8 @@ const crossFaults: Mutator = (plan, { stream, mate }) => {
 };
 
 /** Moves the faults into the world of another plan. Faults on nodes that do not exist there are removed. */
-const moveHouse: Mutator = (plan, { mate, stranger, stream }) => {
-  const world = stream.chance(500_000) ? mate() : stranger();
+const replaceWorld: Mutator = (plan, { mate, freshPlan, stream }) => {
+  const world = stream.chance(500_000) ? mate() : freshPlan();
   const fixed = sortFaults(world.faults).fixed;
   const groups = sortFaults(plan.faults).groups.flatMap((group) => fitted(group, world.nodes) ?? []);
   return { ...world, seed: plan.seed, faults: [...fixed, ...groups] };
@@ -148,7 +148,7 @@ const MUTATORS: readonly Mutator[] = [
   addSome,
   addSome,
   crossFaults,
-  moveHouse,
+  replaceWorld,
   takeChances,
   takeHabits,
   takeSetting,

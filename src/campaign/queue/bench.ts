@@ -2,8 +2,8 @@
  * Executes the jobs that a worker takes from a queue. It validates each job, runs it, and sends the results
  * to the campaign.
  */
+import type { Messages } from '../../io/messages.ts';
 import { type BatchResult, type BatchTask, SEEDS } from '../workers/batch.ts';
-import type { Output } from '../../cli/terminal/output.ts';
 import { WorkerPool } from '../workers/pool.ts';
 import { answersKey, specKey } from './names.ts';
 import type { Redis } from './redis.ts';
@@ -23,8 +23,8 @@ export interface WorkerResult {
 
 export type Bench = ReturnType<typeof openBench>;
 
-export function openBench(redis: Redis, threads: number, output: Output) {
-  const pool = new WorkerPool(SEEDS, { jobs: threads, source: null, warn: output.warn });
+export function openBench(redis: Redis, threads: number, { warn }: Messages) {
+  const pool = new WorkerPool(SEEDS, { jobs: threads, source: null, warn });
   /** The batches that are running in threads. Batches that only wait for Redis are not included. */
   const computing = new Set<Promise<unknown>>();
   let result: WorkerResult = { batches: 0, seeds: 0, refused: 0 };
@@ -33,7 +33,7 @@ export function openBench(redis: Redis, threads: number, output: Output) {
 
   const refuse = (reason: string): void => {
     result = { ...result, refused: result.refused + 1 };
-    if (result.refused <= MOST_WARNINGS) output.warn(`refused: ${reason}`);
+    if (result.refused <= MOST_WARNINGS) warn(`refused: ${reason}`);
   };
 
   const compute = async (task: BatchTask): Promise<BatchResult> => {

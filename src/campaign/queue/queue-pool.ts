@@ -6,16 +6,16 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Queue } from 'bullmq';
+import type { CommandLine } from '../../io/invocation.ts';
+import type { Messages } from '../../io/messages.ts';
 import type { SeedResult } from '../results/fold.ts';
-import { type BatchResult, type BatchTask, SEEDS, type SeedPool, type SeedSpec } from '../workers/batch.ts';
-import { commandLine } from '../../io/invocation.ts';
-import type { Output } from '../../cli/terminal/output.ts';
+import { type BatchResult, type BatchTask, type SeedPool, SEEDS, type SeedSpec } from '../workers/batch.ts';
 import { WorkerPool } from '../workers/pool.ts';
 import { answersKey, CAMPAIGNS, queueName, specKey, workersOf } from './names.ts';
 import { type Presence, presenceIn, SIGN_MS } from './presence.ts';
 import { programFingerprint } from './program-fingerprint.ts';
+import { QueueHealth } from './queue-health.ts';
 import {
-  AWAY_MS,
   CONNECT_MS,
   connectTwice,
   FAREWELL_MS,
@@ -24,7 +24,6 @@ import {
   PREFIX,
   type Redis,
   redisError,
-  shownUrl,
   within,
 } from './redis.ts';
 import { type Answer, type Job, jobOf, packSpec, unpackAnswer } from './wire.ts';
@@ -58,7 +57,8 @@ export interface QueueSetup {
   readonly spec: SeedSpec;
   /** The number of threads in this process, for batches that no worker could complete. */
   readonly threads: number;
-  readonly output: Output;
+  readonly messages: Messages;
+  readonly commandLine: CommandLine;
   /** Called if Redis stays unavailable. There will be no more results. */
   readonly failed: (message: string) => void;
 }
@@ -98,6 +98,7 @@ class QueuePool implements SeedPool {
   private readonly answers: Redis;
   private readonly campaigns: Presence;
   private readonly workers: Presence;
+  private readonly health: QueueHealth;
   /** The batches without a result, by their first seed. */
   private readonly underWay = new Map<number, UnderWay>();
   /** Batches whose results are not needed any more. */
@@ -107,8 +108,6 @@ class QueuePool implements SeedPool {
   private hurryTimer: NodeJS.Timeout | undefined;
   private closed = false;
   private lookingAfter: Promise<void> | null = null;
-  private awaySinceMs: number | null = null;
-  private aloneSinceMs: number | null = null;
 
   constructor(setup: QueueSetup, queue: Queue<Job>, redis: Redis, answers: Redis) {
     this.setup = setup;
@@ -117,6 +116,7 @@ class QueuePool implements SeedPool {
     this.answers = answers;
     this.campaigns = presenceIn(redis, CAMPAIGNS);
     this.workers = presenceIn(redis, workersOf(queue.name));
+    this.health = new QueueHealth(setup.url, setup.messages, setup.commandLine);
   }
 
   /** Registers the campaign, and starts to receive results. */
@@ -129,7 +129,8 @@ class QueuePool implements SeedPool {
     )
       throw new Error('it has stopped answering');
     this.timer = setInterval(() => {
-      this.noteAway();
+      const problem = this.health.noteConnection(this.redis.status === 'ready');
+      if (problem !== null) this.fail(problem);
       // Only one check at a time, because a check waits while Redis is unavailable.
       this.lookingAfter ??= this.lookAfter()
         .catch((error: unknown) => {
@@ -204,7 +205,7 @@ class QueuePool implements SeedPool {
 
   private take(answer: Answer | null): void {
     if (answer === null) {
-      this.setup.output.warn('a result in the queue is not valid; its seeds are run again');
+      this.setup.messages.warn('a result in the queue is not valid; its seeds are run again');
       return;
     }
     const waiting = this.underWay.get(answer.from);
@@ -227,7 +228,7 @@ class QueuePool implements SeedPool {
         threads.reduce((sum, each) => sum + Math.floor(each), 0),
       ),
     );
-    this.noteAlone(threads.length === 0);
+    this.health.noteWorkers(threads.length);
     for (const waiting of this.underWay.values()) {
       if (performance.now() - waiting.seenMs > LOST_MS) await this.lookFor(waiting);
     }
@@ -247,35 +248,11 @@ class QueuePool implements SeedPool {
 
   /** Runs a batch in this process, because no worker could complete it. */
   private runHere({ task, answer }: UnderWay): void {
-    const { threads, output } = this.setup;
-    output.warn(`no worker has finished ${SEEDS.words(task)}; running them here`);
+    const { threads, messages } = this.setup;
+    messages.warn(`no worker has finished ${SEEDS.words(task)}; running them here`);
     this.underWay.delete(task.from);
-    this.here ??= new WorkerPool<BatchTask, SeedResult>(SEEDS, { jobs: threads, source: null, warn: output.warn });
+    this.here ??= new WorkerPool<BatchTask, SeedResult>(SEEDS, { jobs: threads, source: null, warn: messages.warn });
     void this.here.run(task).then(answer);
-  }
-
-  private noteAlone(isAlone: boolean): void {
-    const before = this.aloneSinceMs;
-    this.aloneSinceMs = isAlone ? (before ?? performance.now()) : null;
-    if (!isAlone || before !== null) return;
-    this.setup.output.note(
-      'no workers are connected; start one or more, on any machine: ' +
-        `${commandLine('worker', '--queue', shownUrl(this.setup.url))}`,
-    );
-  }
-
-  /** Reports that Redis is unavailable. Commands would wait without any message. */
-  private noteAway(): void {
-    const { url, output } = this.setup;
-    if (this.redis.status === 'ready') {
-      if (this.awaySinceMs !== null) output.note('Redis is back');
-      this.awaySinceMs = null;
-      return;
-    }
-    if (this.awaySinceMs === null) output.note(`--queue ${shownUrl(url)}: Redis has stopped answering; waiting for it`);
-    this.awaySinceMs ??= performance.now();
-    if (performance.now() - this.awaySinceMs > AWAY_MS)
-      this.fail(`--queue ${shownUrl(url)}: Redis has not answered for ${AWAY_MS / 60_000} minutes`);
   }
 
   /** Ignores temporary errors, because the command or the batch is repeated later. */

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type * as BullMQ from 'bullmq';
 import type { Redis } from 'ioredis';
 import { printable } from '../../base/printable.ts';
-import { type CliError, failure, reasonOf, usageError } from '../../io/exit.ts';
+import { type WhitewaterError, failure, reasonOf, usageError } from '../../io/exit.ts';
 
 export type { Redis } from 'ioredis';
 
@@ -165,7 +165,7 @@ const ADVICE: readonly (readonly [pattern: RegExp, advice: string])[] = [
 ];
 
 /** Returns an error that says what is wrong and what to do, and ends with the original message. */
-export function redisError(url: string, error: unknown): CliError {
+export function redisError(url: string, error: unknown): WhitewaterError {
   const reason = reasonOf(error);
   const usual = isRefusal(error)
     ? 'it refused a command'

@@ -5,17 +5,17 @@
  */
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { z } from 'zod';
-import type { SeedResult } from '../results/fold.ts';
-import { violationSchema } from '../results/fold-schema.ts';
+import { jsonText } from '../../io/json-text.ts';
 import type { Plan } from '../../kernel/plan.ts';
+import { swarmOptions } from '../../loading/run-options.ts';
 import { parseCase } from '../../run/cases/case.ts';
 import { findProfile } from '../../run/plans/profile.ts';
 import { UNDECIDED } from '../../run/plans/swarm.ts';
-import { findSystem, systems } from '../../systems/registry.ts';
 import { findVariant } from '../../system-interface/variants.ts';
+import { findSystem, systems } from '../../systems/registry.ts';
+import { violationSchema } from '../results/fold-schema.ts';
+import type { SeedResult } from '../results/fold.ts';
 import type { BatchResult, BatchTask, SeedSpec } from '../workers/batch.ts';
-import { jsonText } from '../../io/json-text.ts';
-import { swarmOptions } from '../../cli/options/options.ts';
 
 /** The maximum number of seeds in a job, which is also the largest batch size. */
 const MOST_SEEDS = 2000;

@@ -6,11 +6,10 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Worker } from 'bullmq';
 import { printable } from '../../base/printable.ts';
+import { WhitewaterError, failure, usageError } from '../../io/exit.ts';
+import type { Messages } from '../../io/messages.ts';
 import { counted } from '../../report/terminal/table.ts';
-import { CliError, EXIT, type ExitCode, failure, usageError } from '../../io/exit.ts';
-import { handleInterrupt } from '../../cli/terminal/interrupt.ts';
-import type { Output } from '../../cli/terminal/output.ts';
-import { type Bench, openBench } from './bench.ts';
+import { type Bench, openBench, type WorkerResult } from './bench.ts';
 import { CAMPAIGNS, queueName, workersOf } from './names.ts';
 import { presenceIn, SIGN_MS } from './presence.ts';
 import { programFingerprint } from './program-fingerprint.ts';
@@ -33,6 +32,8 @@ export interface WorkerRequest {
   readonly jobs: number;
   /** The worker ends after this time without work. Undefined: never. */
   readonly idleSeconds: number | undefined;
+  /** Called at the end if Redis does not answer. BullMQ then keeps trying to connect, which keeps the process alive. */
+  readonly onStuck: () => void;
 }
 
 /** A worker that does not renew its locks for this time counts as dead, and its batches as failed. */
@@ -42,26 +43,17 @@ const MOST_STALLED = 0;
 /** How long BullMQ waits for a batch at a time. An idle worker can take this long to end. */
 const WAIT_SECONDS = 1;
 
-export async function work(request: WorkerRequest, output: Output): Promise<ExitCode> {
-  const stop = new AbortController();
-  // Created first, because the first process of a container ignores signals without a listener.
-  const ignoreInterrupt = handleInterrupt(() => {
-    output.note('stopping after the current batches; press Ctrl-C again to stop at once');
-    stop.abort();
-  });
-  try {
-    return await workUntil(stop, request, output);
-  } finally {
-    ignoreInterrupt();
-  }
-}
-
-async function workUntil(stop: AbortController, request: WorkerRequest, output: Output): Promise<ExitCode> {
+/** Works until `stop` is aborted or the worker has been idle for too long. Aborts `stop` itself after an error. */
+export async function workUntil(
+  stop: AbortController,
+  request: WorkerRequest,
+  messages: Messages,
+): Promise<WorkerResult> {
   const { url, jobs } = request;
   const all = await libraries();
   const [redis, blocking] = await connectTwice(url, all);
   const queue = queueName(programFingerprint());
-  const bench = openBench(redis, jobs, output);
+  const bench = openBench(redis, jobs, messages);
   const attendance = attend(stop, request, redis, queue, bench);
   const worker = new all.bullmq.Worker(queue, async ({ data }: { readonly data: unknown }) => bench.workOn(data), {
     // One more than the number of threads, so that the next batch is ready when a thread becomes free.
@@ -83,32 +75,26 @@ async function workUntil(stop: AbortController, request: WorkerRequest, output: 
   const running = worker.run().catch((error: unknown) => {
     attendance.note(error);
   });
-  output.note(
+  messages.note(
     `running seeds from ${shownUrl(url)} with ${counted(jobs, 'thread')}; ` +
       'press Ctrl-C to stop after the current batches',
   );
   try {
     await attendance.untilOver();
   } finally {
-    await finish(worker, Promise.all([running, attendance.leave()]), bench);
+    if (!(await finish(worker, Promise.all([running, attendance.leave()]), bench))) request.onStuck();
     redis.disconnect();
     blocking.disconnect();
   }
-  const result = bench.result();
-  output.result(
-    result,
-    () =>
-      `${counted(result.seeds, 'seed')} ` +
-      `run${result.refused === 0 ? '' : `, ${counted(result.refused, 'job')} refused`}`,
-  );
-  return EXIT.passed;
+  return bench.result();
 }
 
 /**
  * Completes the running batches, and accepts no new ones. The batches have no time limit, but waiting for
- * Redis is limited to `FAREWELL_MS`. The normal `close` of BullMQ could wait for Redis forever.
+ * Redis is limited to `FAREWELL_MS`. The normal `close` of BullMQ could wait for Redis forever. Returns whether
+ * Redis has answered.
  */
-async function finish(worker: Worker, farewell: Promise<unknown>, bench: Bench): Promise<void> {
+async function finish(worker: Worker, farewell: Promise<unknown>, bench: Bench): Promise<boolean> {
   const answered = farewell.then(() => 'answered');
   await worker.pause(true);
   let answer: string | null;
@@ -118,9 +104,7 @@ async function finish(worker: Worker, farewell: Promise<unknown>, bench: Bench):
   } while (answer === null && bench.isComputing());
   await worker.close(true);
   await bench.close();
-  // BullMQ keeps trying to connect to a Redis that does not answer, even after `close`. This would keep the
-  // process alive.
-  if (answer === null) setTimeout(() => process.exit(), FAREWELL_MS).unref();
+  return answer !== null;
 }
 
 /**
@@ -132,12 +116,12 @@ function attend(stop: AbortController, request: WorkerRequest, redis: Redis, que
   const member = `${randomUUID()} ${jobs}`;
   const workers = presenceIn(redis, workersOf(queue));
   let signing: Promise<void> | null = null;
-  let ending: CliError | null = null;
+  let ending: WhitewaterError | null = null;
   let seenMs = performance.now();
 
   /** Ends the worker if Redis refused a command. After other errors, the batch or the command is repeated. */
   const note = (error: unknown): void => {
-    if (error instanceof CliError) ending ??= error;
+    if (error instanceof WhitewaterError) ending ??= error;
     else if (isRefusal(error)) ending ??= redisError(url, error);
     else return;
     stop.abort();
@@ -145,7 +129,7 @@ function attend(stop: AbortController, request: WorkerRequest, redis: Redis, que
   const sign = async (): Promise<void> => {
     try {
       await workers.sign(member);
-      if (bench.idleSeconds() > 0) await refuseStrangers(redis, queue);
+      if (bench.idleSeconds() > 0) await refuseOtherPrograms(redis, queue);
     } catch (error) {
       note(error);
     }
@@ -177,7 +161,7 @@ function attend(stop: AbortController, request: WorkerRequest, redis: Redis, que
 }
 
 /** Throws if all waiting campaigns use other programs, because this worker would never have work. */
-async function refuseStrangers(redis: Redis, queue: string): Promise<void> {
+async function refuseOtherPrograms(redis: Redis, queue: string): Promise<void> {
   const queues = (await presenceIn(redis, CAMPAIGNS).members()).map((member) => member.split(' ')[1] ?? '');
   const [other] = queues;
   if (other === undefined || queues.includes(queue)) return;

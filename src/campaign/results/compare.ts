@@ -69,7 +69,7 @@ function compared(before: CampaignSummary, after: CampaignSummary): ComparedSign
   });
   return [...signatures.values()].map(({ signature, checker, class: checkerClass, firstSeed }) => {
     const [was, is] = [frequency(before, signature), frequency(after, signature)];
-    const told = [...after.violations, ...before.violations].find((violation) => violation.signature === signature);
+    const example = [...after.violations, ...before.violations].find((violation) => violation.signature === signature);
     return {
       signature,
       checker,
@@ -77,7 +77,7 @@ function compared(before: CampaignSummary, after: CampaignSummary): ComparedSign
       before: was,
       after: is,
       firstSeed,
-      replay: told?.replay ?? null,
+      replay: example?.replay ?? null,
       chance: isRarer(was, is) ? chanceOfFewer(was, is) : chanceOfFewer(is, was),
     };
   });

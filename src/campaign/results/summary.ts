@@ -119,8 +119,8 @@ function coverageOf(fold: CampaignFold, figures: CoverageFigures): CampaignSumma
  * Returns what clients observed, or null if the reported violation is from the same checker and already says
  * it.
  */
-function seenByClients(seen: Violation | null, told: Violation): FoundViolation['seenByClients'] {
-  if (seen === null || seen.checker === told.checker) return null;
+function seenByClients(seen: Violation | null, reported: Violation): FoundViolation['seenByClients'] {
+  if (seen === null || seen.checker === reported.checker) return null;
   const { checker, message, evidence = [] } = seen;
   return { checker, message, evidence };
 }

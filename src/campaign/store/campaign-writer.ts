@@ -191,9 +191,9 @@ function timesPicked(corpus: readonly KeptPlan[]): ReadonlyMap<number, number> {
 function prepare(database: Database) {
   return {
     touch: database.prepare('UPDATE campaigns SET updated = ? WHERE id = ? AND writer = ?'),
-    progress:
-      database.prepare(`UPDATE campaigns SET seeds_over = ?, stopped = ?, seeds = ?, passed = ?, failed = ?, known_failures = ?, unknown = ?,
-      broken = ?, ungrouped = ?, events = ?, virtual_us = ?, digest = ?, figures = ?, coverage = ?, wall_seconds = ? WHERE id = ?`),
+    progress: database.prepare(`UPDATE campaigns SET seeds_over = ?, stopped = ?, seeds = ?, passed = ?, failed = ?,
+      known_failures = ?, unknown = ?, broken = ?, ungrouped = ?, events = ?, virtual_us = ?, digest = ?,
+      figures = ?, coverage = ?, wall_seconds = ? WHERE id = ?`),
     end: database.prepare('UPDATE campaigns SET status = ?, wall_seconds_shrinking = ?, error = ? WHERE id = ?'),
     outcome: database.prepare('INSERT INTO outcomes VALUES (?, ?, ?, ?, ?, ?, ?)'),
     situations: database.prepare('INSERT INTO situations VALUES (?, ?, ?)'),

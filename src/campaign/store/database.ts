@@ -6,15 +6,15 @@
 import { existsSync, linkSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type * as Sqlite from '@photostructure/sqlite';
 import { printable } from '../../base/printable.ts';
-import { CliError, failure, usageError } from '../../io/exit.ts';
-import { commandLine, shown } from '../../io/invocation.ts';
+import { WhitewaterError, failure, usageError } from '../../io/exit.ts';
+import { type CommandLine, packageCommandLine, shown } from '../../io/invocation.ts';
 import { makeFolder } from '../../io/whole-file.ts';
 import { copyStore } from './copy-store.ts';
 import { APPLICATION_ID, SCHEMA, SCHEMA_VERSION } from './schema.ts';
 import { loadSqlite } from './sqlite.ts';
 import { copyError, LOCK_MS, needsWritePermission, storeError } from './store-error.ts';
+import type * as Sqlite from '@photostructure/sqlite';
 
 type Connection = Sqlite.DatabaseSyncInstance;
 
@@ -37,6 +37,8 @@ export interface Statement {
 export class Database {
   readonly folder: string;
   readonly file: string;
+  /** Creates the commands that error messages suggest. */
+  readonly commandLine: CommandLine;
   private readonly connection: Connection;
   /**
    * All statements by their text. This keeps them alive as long as the database. An iterator over rows does
@@ -50,8 +52,9 @@ export class Database {
    * Opens the store in a folder. `create` also creates it if it does not exist. `read` changes nothing, and
    * needs no write permission.
    */
-  constructor(folder: string, mode: 'create' | 'write' | 'read') {
+  constructor(folder: string, mode: 'create' | 'write' | 'read', commandLine = packageCommandLine) {
     this.folder = folder;
+    this.commandLine = commandLine;
     this.file = join(folder, STORE_FILE);
     neededSqlite();
     if (mode === 'create')
@@ -159,7 +162,7 @@ export class Database {
     try {
       yield* rows;
     } catch (error) {
-      throw this.told(error);
+      throw this.converted(error);
     }
   }
 
@@ -167,7 +170,7 @@ export class Database {
     try {
       return body();
     } catch (error) {
-      throw this.told(error);
+      throw this.converted(error);
     }
   }
 
@@ -175,8 +178,8 @@ export class Database {
    * Converts an error to a message for the user. Errors without a code come neither from SQLite nor from the
    * operating system. They are bugs, and are not converted.
    */
-  private told(error: unknown): unknown {
-    if (error instanceof CliError || !(error instanceof Error && 'code' in error)) return error;
+  private converted(error: unknown): unknown {
+    if (error instanceof WhitewaterError || !(error instanceof Error && 'code' in error)) return error;
     return this.isCopy ? copyError(this.file, error) : storeError(this.file, error);
   }
 }
@@ -211,8 +214,8 @@ function makeStore(file: string): void {
   const partial = `${file}.partial-${process.pid}`;
   rmSync(partial, { force: true });
   const connection = connect(partial, 'rwc');
-  connection.exec(`PRAGMA locking_mode = EXCLUSIVE; ${SCHEMA}; PRAGMA application_id = ${APPLICATION_ID}; PRAGMA user_version = ${SCHEMA_VERSION};
-    PRAGMA journal_mode = WAL`);
+  connection.exec(`PRAGMA locking_mode = EXCLUSIVE; ${SCHEMA}; PRAGMA application_id = ${APPLICATION_ID};
+    PRAGMA user_version = ${SCHEMA_VERSION}; PRAGMA journal_mode = WAL`);
   const isLinked = link(partial, file);
   if (isLinked) removeLog(file);
   connection.close();

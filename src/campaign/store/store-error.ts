@@ -2,7 +2,7 @@
  * Converts errors of SQLite to messages for users: which store has which problem, and what to do.
  */
 import { printable } from '../../base/printable.ts';
-import { type CliError, failure, reasonOf } from '../../io/exit.ts';
+import { type WhitewaterError, failure, reasonOf } from '../../io/exit.ts';
 import { shown } from '../../io/invocation.ts';
 
 /** The longest wait for a locked store. Campaigns lock it only for milliseconds. */
@@ -60,14 +60,14 @@ const KINDS: readonly Kind[] = [
   },
 ];
 
-export function storeError(file: string, error: unknown): CliError {
+export function storeError(file: string, error: unknown): WhitewaterError {
   return failure(
     `${printable(shown(file))}: ${kindOf(error)?.advice ?? `cannot be used; ${ELSEWHERE}`} (${reasonOf(error)})`,
   );
 }
 
 /** Creates an error for a copied store. It says nothing about the state of the original. */
-export function copyError(file: string, error: unknown): CliError {
+export function copyError(file: string, error: unknown): WhitewaterError {
   return failure(
     `${printable(shown(file))}: this user cannot read it (${reasonOf(error)}); ` +
       'run this command as the user who runs the campaigns',

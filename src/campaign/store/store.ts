@@ -6,12 +6,12 @@ import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { printable } from '../../base/printable.ts';
-import { CampaignFold } from '../results/fold.ts';
-import type { KeptPlan } from '../guidance/corpus.ts';
+import { type WhitewaterError, usageError } from '../../io/exit.ts';
+import { type CommandLine, shown } from '../../io/invocation.ts';
 import { programVersion } from '../../run/version.ts';
 import type { System } from '../../system-interface/system.ts';
-import { type CliError, usageError } from '../../io/exit.ts';
-import { shown } from '../../io/invocation.ts';
+import type { KeptPlan } from '../guidance/corpus.ts';
+import { CampaignFold } from '../results/fold.ts';
 import { CampaignWriter } from './campaign-writer.ts';
 import { Database, type Statement } from './database.ts';
 import { type RoundOf, Series } from './series.ts';
@@ -20,9 +20,9 @@ import {
   type CampaignRow,
   readCampaign,
   readCorpus,
+  type Reading,
   readRow,
   readRows,
-  type Reading,
   type StoredCampaign,
   type StoredShrunk,
 } from './stored-campaign.ts';
@@ -36,11 +36,11 @@ function thisProcess(): string {
 }
 
 /**
- * Whether another process may be running this campaign. If the process is on this machine, its id is checked
- * too. The id may belong to a different program by now.
+ * Whether a process may be running this campaign. It can be this one, because a script can run several campaigns. If
+ * the process is on this machine, its id is checked too. The id may belong to a different program by now.
  */
 function mayRun({ status, owner, updated }: CampaignRow): boolean {
-  if (status !== 'running' || owner === thisProcess() || Date.now() - Date.parse(updated) > SILENT_MS) return false;
+  if (status !== 'running' || Date.now() - Date.parse(updated) > SILENT_MS) return false;
   const [host, number] = owner.split(' ');
   if (host !== hostname()) return true;
   try {
@@ -77,8 +77,8 @@ export class Store {
   private readonly database: Database;
 
   /** `create` also creates a missing store. `read` changes nothing. Throws if the store cannot be used. */
-  constructor(folder: string, mode: 'create' | 'write' | 'read') {
-    this.database = new Database(folder, mode);
+  constructor(folder: string, mode: 'create' | 'write' | 'read', commandLine?: CommandLine) {
+    this.database = new Database(folder, mode, commandLine);
   }
 
   get folder(): string {
@@ -152,7 +152,8 @@ export class Store {
     const { lastInsertRowid } = database.write(() =>
       database
         .prepare(
-          `INSERT INTO campaigns (started, updated, status, owner, program_version, system, profile, mutant, settings, first_seed, series, generation)
+          `INSERT INTO campaigns (started, updated, status, owner, program_version, system, profile, mutant, settings,
+        first_seed, series, generation)
       VALUES (?, ?, 'running', ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
         )
         .run(
@@ -231,7 +232,7 @@ export class Store {
     return new CampaignWriter(database, id, writer + 1, fold.state(), corpus);
   }
 
-  private isRunning(id: number): CliError {
+  private isRunning(id: number): WhitewaterError {
     return usageError(
       `another process is running campaign ${id} of ${printable(shown(this.file))}; ` +
         'wait until it has finished, or stop it',

@@ -3,16 +3,16 @@
  */
 import { z } from 'zod';
 import { printable } from '../../base/printable.ts';
-import { type CoverageFigures, coverageSchema, type FoldState, parseFoldState } from '../results/fold-schema.ts';
-import { CampaignFold } from '../results/fold.ts';
-import { type KeptPlan, MOST_PLANS } from '../guidance/corpus.ts';
+import { type WhitewaterError, failure, usageError } from '../../io/exit.ts';
+import { flag, shown } from '../../io/invocation.ts';
+import { jsonText } from '../../io/json-text.ts';
 import { parseCase } from '../../run/cases/case.ts';
 import { problemsOf, problemText } from '../../run/cases/problems.ts';
 import { UNDECIDED } from '../../run/plans/swarm.ts';
 import type { Problem, System } from '../../system-interface/system.ts';
-import { type CliError, failure, usageError } from '../../io/exit.ts';
-import { commandLine, flag, shown } from '../../io/invocation.ts';
-import { jsonText } from '../../io/json-text.ts';
+import { type KeptPlan, MOST_PLANS } from '../guidance/corpus.ts';
+import { type CoverageFigures, coverageSchema, type FoldState, parseFoldState } from '../results/fold-schema.ts';
+import { CampaignFold } from '../results/fold.ts';
 import type { Database } from './database.ts';
 import { settingsSchema } from './settings.ts';
 import { unpackSituations } from './situations.ts';
@@ -37,7 +37,7 @@ export interface Reading {
    * Skips the situations if the coverage figures are stored. This is faster, and sufficient to print the
    * results, but not to continue the campaign.
    */
-  readonly toTell?: boolean;
+  readonly forSummary?: boolean;
 }
 
 const whole = z.int().min(0);
@@ -134,7 +134,7 @@ export function readRow(database: Database, id: number): CampaignRow {
   return new Reader(database, `campaign ${id}`).parse(rowSchema, row);
 }
 
-export function readCampaign(database: Database, id: number, { before, toTell = false }: Reading): StoredCampaign {
+export function readCampaign(database: Database, id: number, { before, forSummary = false }: Reading): StoredCampaign {
   const reader = new Reader(database, `campaign ${id}`);
   return database.read(() => {
     const row = readRow(database, id);
@@ -145,7 +145,7 @@ export function readCampaign(database: Database, id: number, { before, toTell = 
     const fold = before ?? new CampaignFold(firstSeed, new Set(Object.keys(knownSignatures)), stopAt);
     const signatures = reader.all(signatureSchema, 'signatures', id, 'first_seed');
     fold.append(readState(reader, row, signatures));
-    if (!toTell || row.coverage === null) readSituations(database, id, fold, reader);
+    if (!forSummary || row.coverage === null) readSituations(database, id, fold, reader);
     const shrunk = signatures.flatMap(({ signature, shrunk: small }) =>
       small === null ? [] : [[signature, small] as const],
     );
@@ -231,12 +231,12 @@ function readState(
   throw reader.unreadable(state.problems);
 }
 
-function noCampaign(database: Database, id: number): CliError {
+function noCampaign(database: Database, id: number): WhitewaterError {
   const ids = readRows(database).map((row) => row.id);
   const known = ids.length === 0 ? 'it contains no campaigns yet' : `the last one is ${ids.at(-1) ?? ''}`;
   return usageError(
     `there is no campaign ${id} in ${printable(shown(database.file))}; ${known}\n` +
-      `To list them: ${commandLine('list', ...flag('--out', shown(database.folder)))}`,
+      `To list them: ${database.commandLine('list', ...flag('--out', shown(database.folder)))}`,
   );
 }
 
@@ -261,7 +261,7 @@ class Reader {
     throw this.unreadable(parsed.error.issues.flatMap((issue) => problemsOf(issue, value)));
   }
 
-  unreadable([problem]: readonly Problem[]): CliError {
+  unreadable([problem]: readonly Problem[]): WhitewaterError {
     const why = problem === undefined ? 'its data is damaged' : printable(problemText(problem));
     return failure(
       `${printable(shown(this.database.file))}: ${this.what} cannot be read: ${why}; another program has changed it`,

@@ -2,9 +2,9 @@
  * Runs a shrinker on a pool of workers. The result does not depend on their number, unless a time limit ends
  * the search.
  */
-import type { ProgressState } from '../../cli/terminal/progress.ts';
 import { sizeOf } from '../../debug/shrink/measure.ts';
 import { Shrinker } from '../../debug/shrink/shrinker.ts';
+import type { ProgressState } from '../../io/progress.ts';
 import { trapped } from '../../io/trap.ts';
 import type { SystemSource } from '../../loading/systems.ts';
 import type { ViolatingRun } from '../../run/target.ts';

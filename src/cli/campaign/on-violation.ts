@@ -51,7 +51,7 @@ export async function runCommand(
   environment: { readonly [name: string]: string },
   stop: AbortSignal,
 ): Promise<string | null> {
-  return new Promise((tell) => {
+  return new Promise((finish) => {
     const child = spawn(command, {
       shell: true,
       env: { ...process.env, ...environment },
@@ -60,11 +60,11 @@ export async function runCommand(
       signal: stop,
     });
     child.on('error', (error) => {
-      tell(reasonOf(error));
+      finish(reasonOf(error));
     });
     child.on('close', (code, signal) => {
-      if (code === 0) tell(null);
-      else tell(code === null ? `it was ended by ${signal ?? 'a signal'}` : `it ended with ${code}`);
+      if (code === 0) finish(null);
+      else finish(code === null ? `it was ended by ${signal ?? 'a signal'}` : `it ended with ${code}`);
     });
   });
 }

@@ -1,28 +1,26 @@
 /**
- * `list`, `show` and `compare`: print information about stored campaigns.
+ * `list`, `show`, `compare` and `merge`: the commands for stored campaigns.
  */
-import { compareCampaigns } from '../../campaign/results/compare.ts';
-import {
-  campaignsText,
-  comparisonText,
-  type ListedCampaign,
-  storedHeading,
-} from '../../report/campaigns/campaigns-text.ts';
-import { EXIT, type ExitCode } from '../../io/exit.ts';
-import { commandLine, flag, shown } from '../../io/invocation.ts';
-import { textWidth } from '../terminal/look.ts';
-import { DEFAULT_OUT } from '../options/options.ts';
-import type { Output } from '../terminal/output.ts';
-import { Store } from '../../campaign/store/store.ts';
-import type { CampaignRow } from '../../campaign/store/stored-campaign.ts';
-import { afterFindings } from '../../campaign/engine/records/advice.ts';
 import { requestOf } from '../../campaign/engine/kept-request.ts';
+import { afterFindings } from '../../campaign/engine/records/advice.ts';
+import { storedSummary } from '../../campaign/engine/records/summary.ts';
+import { DEFAULT_OUT } from '../../campaign/engine/request.ts';
+import { listed } from '../../campaign/engine/stored/listed.ts';
+import { mergeCampaigns } from '../../campaign/engine/stored/merge.ts';
 import { campaignName, findCampaign } from '../../campaign/engine/stored/references.ts';
-import { storedSummary, printResult } from '../../campaign/engine/records/summary.ts';
 import { differences } from '../../campaign/engine/stored/what-ran.ts';
+import { compareCampaigns } from '../../campaign/results/compare.ts';
+import { Store } from '../../campaign/store/store.ts';
+import { EXIT, type ExitCode } from '../../io/exit.ts';
+import { flag, shown } from '../../io/invocation.ts';
+import { campaignsText, comparisonText, storedHeading } from '../../report/campaigns/campaigns-text.ts';
+import { commandLine } from '../terminal/invocation.ts';
+import { textWidth } from '../terminal/look.ts';
+import type { Output } from '../terminal/output.ts';
+import { printResult } from './print-result.ts';
 
 export function list(out: string, output: Output): ExitCode {
-  const campaigns = new Store(out, 'read').rows().map(listed);
+  const campaigns = new Store(out, 'read', commandLine).rows().map(listed);
   const place = flag('--out', out === DEFAULT_OUT ? undefined : shown(out));
   const cut = campaigns.findLast(({ status }) => status !== 'ended');
   const last = campaigns.at(-1);
@@ -45,10 +43,11 @@ export function list(out: string, output: Output): ExitCode {
 }
 
 export function show(given: string, out: string, output: Output): ExitCode {
-  const { store, id } = findCampaign(given, out);
-  const stored = store.read(id, { toTell: true });
-  const summary = storedSummary(stored, store.folder);
-  const next = afterFindings(requestOf(stored.row.settings, { out: store.folder }), id, summary, stored.shrunk);
+  const { store, id } = findCampaign(given, { out, commandLine });
+  const stored = store.read(id, { forSummary: true });
+  const place = { out: store.folder, commandLine };
+  const summary = storedSummary(stored, place);
+  const next = afterFindings(requestOf(stored.row.settings, place), id, summary, stored.shrunk);
   printResult(summary, next, output, [storedHeading(listed(stored.row), output.paint)]);
   return EXIT.passed;
 }
@@ -56,13 +55,13 @@ export function show(given: string, out: string, output: Output): ExitCode {
 /** Returns the exit code for a violation if the later campaign has new violations. */
 export function compare(before: string, after: string, out: string, output: Output): ExitCode {
   const read = (given: string) => {
-    const part = findCampaign(given, out);
-    const stored = part.store.read(part.id, { toTell: true });
+    const part = findCampaign(given, { out, commandLine });
+    const stored = part.store.read(part.id, { forSummary: true });
     return {
       name: campaignName(part),
       row: stored.row,
       campaign: listed(stored.row),
-      summary: storedSummary(stored, part.store.folder),
+      summary: storedSummary(stored, { out: part.store.folder, commandLine }),
     };
   };
   const [one, other] = [read(before), read(after)];
@@ -76,46 +75,9 @@ export function compare(before: string, after: string, out: string, output: Outp
   return comparison.new.length > 0 ? EXIT.violation : EXIT.passed;
 }
 
-/** Converts a stored campaign to a line of the list. */
-export function listed(row: CampaignRow): ListedCampaign {
-  const {
-    id,
-    started: begun,
-    updated,
-    status,
-    system,
-    profile,
-    mutant,
-    program_version: programVersion,
-    first_seed: firstSeed,
-  } = row;
-  const {
-    seeds,
-    passed,
-    failed,
-    known_failures: knownFailures,
-    unknown,
-    digest,
-    settings: { guided, shard, merged },
-  } = row;
-  return {
-    id,
-    begun,
-    updated,
-    status,
-    system,
-    profile,
-    mutant,
-    guided,
-    shard: shard === null ? null : `${shard.index}/${shard.of}`,
-    merged,
-    programVersion,
-    firstSeed,
-    seeds,
-    passed,
-    failed,
-    knownFailures,
-    unknown,
-    digest,
-  };
+export function merge(given: readonly string[], out: string, output: Output): ExitCode {
+  const { summary, next, problem, exitCode } = mergeCampaigns(given, { out, commandLine }, output);
+  printResult(summary, next, output);
+  if (problem !== null) output.warn(problem);
+  return exitCode;
 }

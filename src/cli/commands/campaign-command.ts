@@ -1,15 +1,18 @@
 /** The options of `campaign`, which is also the default command. */
 import type { ArgumentsCamelCase, InferredOptionTypes, Options } from 'yargs';
-import { seedsOfShard, type Shard } from '../../campaign/results/shard.ts';
-import { type CampaignRequest, DEFAULT_SHRINK_ATTEMPTS } from '../../campaign/engine/request.ts';
-import { defineCommand } from '../command.ts';
+import type { CampaignOptions } from '../../campaign/engine/options.ts';
+import {
+  DEFAULT_OUT,
+  DEFAULT_SHRINK_ATTEMPTS,
+  HIGHEST_FIRST_SEED,
+  MOST_ATTEMPTS,
+} from '../../campaign/engine/request.ts';
+import type { Shard } from '../../campaign/results/shard.ts';
 import { type ExitCode, usageError } from '../../io/exit.ts';
+import { defineCommand } from '../command.ts';
 import {
   commonOptions,
-  DEFAULT_OUT,
-  DEFAULT_STOP_AT,
   duration,
-  jobsOf,
   jobsOption,
   optional,
   reporterOptions,
@@ -19,8 +22,6 @@ import {
   systemOption,
   wholeNumber,
 } from '../options/options.ts';
-import type { Output } from '../terminal/output.ts';
-import { MOST_ATTEMPTS } from '../runs/shrink-request.ts';
 
 /** Options that define a campaign. A resumed campaign takes them from the store. */
 const defining = {
@@ -37,7 +38,7 @@ const defining = {
   },
   'from': {
     requiresArg: true,
-    coerce: wholeNumber('--from', 0, 2 ** 52),
+    coerce: wholeNumber('--from', 0, HIGHEST_FIRST_SEED),
     defaultDescription: '0',
     describe: 'First seed',
   },
@@ -139,85 +140,31 @@ export const campaignCommand = defineCommand({
   positionals: {},
   options: campaignOptions,
   help: (parser) => GROUPS.reduce((grouped, [heading, names]) => grouped.group([...names], heading), parser),
-  run: async (args) => runCampaign(args),
+  run: async (args) => campaignWith(args),
 });
 
 /** `calledAs` contains the words of another command that the user has called. */
-export async function runCampaign(args: CampaignArguments, calledAs?: readonly string[]): Promise<ExitCode> {
-  const request = { ...requestOf(args), ...(await fixedOf(args)), ...(calledAs === undefined ? {} : { calledAs }) };
-  return run(args, request, await reportingOutputOf(args));
-}
-
-async function run(
-  { forever, 'resume': id, 'daily-budget': secondsADay }: CampaignArguments,
-  request: CampaignRequest,
-  output: Output,
-): Promise<ExitCode> {
-  if (forever) {
-    const { endless } = await import('../campaign/endless.ts');
-    return endless(request, secondsADay, output);
-  }
-  const { campaign, resume } = await import('../campaign/campaign.ts');
-  return id === undefined ? campaign(request, output) : resume(id, request, output);
-}
-
-async function fixedOf({
-  set,
-  nodes,
-}: CampaignArguments): Promise<Pick<CampaignRequest, 'fixed' | 'fixedBy' | 'nodes'>> {
-  if (set === undefined) return { nodes };
-  const { readValues } = await import('../../loading/fixed-values.ts');
-  return readValues(set, nodes);
-}
-
-function requestOf(args: CampaignArguments): CampaignRequest {
+export async function campaignWith(args: CampaignArguments, calledAs?: readonly string[]): Promise<ExitCode> {
   checkTogether(args);
-  return {
-    ...args,
-    ...partOf(args),
-    seconds: args.time,
-    mutant: args.break === 'none' ? undefined : args.break,
-    stopAt: args.stopAt ?? DEFAULT_STOP_AT,
-    out: args.out ?? DEFAULT_OUT,
-    continues: args.continue,
-    heartbeatSeconds: args.heartbeat ?? (args.forever ? 60 : undefined),
-    jobs: jobsOf(args),
-  };
+  const { onViolation: command, ...shared } = args;
+  const options: CampaignOptions = { ...shared, seconds: args.time, mutant: args.break };
+  const output = await reportingOutputOf(args);
+  const terminal = { output, command, calledAs, heartbeatSeconds: args.heartbeat ?? (args.forever ? 60 : undefined) };
+  if (args.forever) return (await import('../campaign/endless.ts')).endless(options, args['daily-budget'], terminal);
+  return (await import('../campaign/campaign.ts')).campaign(options, terminal);
 }
 
 /** Throws if options contradict each other. */
 function checkTogether(args: CampaignArguments): void {
   const given = (names: readonly string[]): string | undefined =>
     Object.entries(args).find(([name, value]) => names.includes(name) && value !== undefined && value !== false)?.[0];
-  const stranger = given([...Object.keys(defining), 'continue', 'forever']);
-  if (args.resume !== undefined && stranger !== undefined)
-    throw usageError(`--resume uses the options that the campaign was started with; remove --${stranger}`);
+  const extra = given([...Object.keys(defining), 'continue', 'forever']);
+  if (args.resume !== undefined && extra !== undefined)
+    throw usageError(`--resume uses the options that the campaign was started with; remove --${extra}`);
   const finite = given(['shard', 'continue', 'html', 'reporter']);
   if (args.forever && finite !== undefined)
     throw usageError(`--forever runs until Ctrl-C and resumes by itself; remove --${finite}`);
   if (!args.forever && args['daily-budget'] !== undefined) throw usageError('--daily-budget needs --forever');
-}
-
-/** Returns the seeds to run. With --shard, these are only the seeds of this shard. */
-function partOf({
-  shard,
-  seeds,
-  from = 0,
-  guided,
-  time,
-}: CampaignArguments): Pick<CampaignRequest, 'seeds' | 'from' | 'shard'> {
-  if (shard === undefined) return { seeds, from, shard };
-  const { index, of } = shard;
-  if (seeds === undefined)
-    throw usageError(`--shard ${index}/${of} needs --seeds N: the number of seeds of all shards together`);
-  if (time !== undefined) throw usageError(`--shard ${index}/${of}: a shard must run all of its seeds; remove --time`);
-  if (guided)
-    throw usageError(
-      `--shard ${index}/${of}: a guided campaign learns from its own runs and cannot be split; ` +
-        'remove --shard or --guided',
-    );
-  if (seeds < of) throw usageError(`--shard ${index}/${of}: ${seeds} seeds are too few for ${of} shards`);
-  return { ...seedsOfShard({ from, seeds }, shard), shard: { ...shard, from, seeds } };
 }
 
 function shardOf(text: string): Shard {

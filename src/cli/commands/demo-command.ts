@@ -1,7 +1,8 @@
 /** The options of `demo`. */
 import type { Options } from 'yargs';
+import { DEFAULT_OUT } from '../../campaign/engine/request.ts';
 import { defineCommand } from '../command.ts';
-import { commonOptions, DEFAULT_OUT } from '../options/options.ts';
+import { commonOptions } from '../options/options.ts';
 import { Output } from '../terminal/output.ts';
 
 const options = {

@@ -2,8 +2,8 @@
 import type { Options } from 'yargs';
 import { defineCommand } from '../command.ts';
 import { decimal, decimals, timeouts } from '../experiments/experiment-request.ts';
-import { commandLine } from '../../io/invocation.ts';
 import { commonOptions, duration, jobsOf, jobsOption, outputOf, wholeNumber } from '../options/options.ts';
+import { commandLine } from '../terminal/invocation.ts';
 
 const LONGEST_MS = 60_000;
 

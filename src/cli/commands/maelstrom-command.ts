@@ -1,17 +1,18 @@
 /** The options of `maelstrom`. They have Maelstrom's names. The command runs a campaign with them. */
 import type { ArgumentsCamelCase, InferredOptionTypes, Options, PositionalOptions } from 'yargs';
 import { TRANSACTION_LEVELS, type TransactionLevel } from '../../history/transactions/transaction-levels.ts';
+import { usageError } from '../../io/exit.ts';
+import { MAELSTROM, refuseMissing } from '../../io/input-files.ts';
+import { shown } from '../../io/invocation.ts';
 import type { Json } from '../../kernel/plan.ts';
 import { DEFAULT_RATE, NODES, paceOf, TIMEOUT_US } from '../../systems/maelstrom/swarm.ts';
 import { TOPOLOGIES } from '../../systems/maelstrom/topology.ts';
 import { NEMESES, type NemesisName } from '../../systems/maelstrom/vocabulary.ts';
 import { WORKLOAD_NAMES } from '../../systems/maelstrom/workloads/workload-names.ts';
 import { defineCommand } from '../command.ts';
-import { usageError } from '../../io/exit.ts';
-import { MAELSTROM, refuseMissing } from '../../io/input-files.ts';
-import { programName, shown } from '../../io/invocation.ts';
 import { duration, oneOf, optional, outputOf, textOf, wholeNumber } from '../options/options.ts';
-import { campaignOptions, runCampaign } from './campaign-command.ts';
+import { programName } from '../terminal/invocation.ts';
+import { campaignOptions, campaignWith } from './campaign-command.ts';
 
 const {
   system: _system,
@@ -140,7 +141,7 @@ export const maelstromCommand = defineCommand({
       if (name in args) outputOf(args).note(`--${name} has no effect: ${instead}`);
     const shortfall = rateNote(args);
     if (shortfall !== null) outputOf(args).note(shortfall);
-    return runCampaign(
+    return campaignWith(
       {
         ...args,
         system: `${MAELSTROM}${programOf(args)}`,

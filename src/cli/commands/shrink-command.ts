@@ -1,5 +1,6 @@
 /** The options of `shrink`. */
 import type { Options } from 'yargs';
+import { MOST_ATTEMPTS } from '../../campaign/engine/request.ts';
 import { givenJson } from '../../io/case-json.ts';
 import { defineCommand } from '../command.ts';
 import {
@@ -13,7 +14,7 @@ import {
   systemOption,
   wholeNumber,
 } from '../options/options.ts';
-import { DEFAULT_ATTEMPTS, MOST_ATTEMPTS } from '../runs/shrink-request.ts';
+import { DEFAULT_ATTEMPTS } from '../runs/shrink-request.ts';
 
 const options = {
   ...runOptions('Shrink the run of a campaign with this seed'),

@@ -1,6 +1,7 @@
 /** The options of `list`, `show`, `compare` and `merge`. */
+import { DEFAULT_OUT } from '../../campaign/engine/request.ts';
 import { defineCommand } from '../command.ts';
-import { commonOptions, DEFAULT_OUT, outputOf, reporterOptions, reportingOutputOf } from '../options/options.ts';
+import { commonOptions, outputOf, reporterOptions, reportingOutputOf } from '../options/options.ts';
 
 /** The option for the folder of a store. `describe` says what the folder is for. */
 function storeOption(describe: string) {
@@ -50,7 +51,7 @@ export const mergeCommand = defineCommand({
   },
   options: { out: storeOption('Store the merged campaign in this folder'), ...reporterOptions, ...commonOptions },
   run: async (args) => {
-    const { merge } = await import('../campaign/merge.ts');
+    const { merge } = await import('../campaign/stored.ts');
     return merge(args.parts, args.out ?? DEFAULT_OUT, await reportingOutputOf(args));
   },
 });

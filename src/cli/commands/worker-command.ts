@@ -26,7 +26,7 @@ export const workerCommand = defineCommand({
   positionals: {},
   options,
   run: async (args) => {
-    const { work } = await import('../../campaign/queue/worker.ts');
+    const { work } = await import('../campaign/worker.ts');
     return work({ url: args.queue, jobs: jobsOf(args), idleSeconds: args.idle }, outputOf(args));
   },
 });

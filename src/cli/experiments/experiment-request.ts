@@ -49,9 +49,8 @@ export function decimals(option: string, min: number, max: number): Parser<reado
     // Also false if a value is not a number, or is given twice.
     if (new Set(known).size === values.length && values.length <= MOST_VALUES) return known;
     throw usageError(
-      `${option} must be a number of milliseconds from ${min} to ${max}, or up to ${MOST_VALUES} different numbers such as 1,20; found ${JSON.stringify(
-        text,
-      )}`,
+      `${option} must be a number of milliseconds from ${min} to ${max}, ` +
+        `or up to ${MOST_VALUES} different numbers such as 1,20; found ${JSON.stringify(text)}`,
     );
   });
 }

@@ -3,21 +3,23 @@
  * requested files.
  */
 import { printable } from '../../base/printable.ts';
+import { runAll } from '../../campaign/workers/run-all.ts';
+import { type TrialEnd, TRIALS } from '../../campaign/workers/trials.ts';
 import type { Sample, Trial } from '../../experiments/trial.ts';
-import { type CatalogEntry, EXPERIMENTS, type ExperimentAsked } from '../../report/experiments/catalog.ts';
+import { EXIT, type ExitCode, failure, usageError } from '../../io/exit.ts';
+import { flag, shown } from '../../io/invocation.ts';
+import { type ProgressState, spanText } from '../../io/progress.ts';
+import { type CatalogEntry, type ExperimentAsked, EXPERIMENTS } from '../../report/experiments/catalog.ts';
 import { experimentText } from '../../report/experiments/render.ts';
 import { fittedTable } from '../../report/terminal/fitted-table.ts';
 import { counted, grouped } from '../../report/terminal/table.ts';
 import { suggestion } from '../../system-interface/nearest.ts';
-import { EXIT, type ExitCode, failure, usageError } from '../../io/exit.ts';
-import { checkFiles, writeFiles } from './experiment-files.ts';
-import type { ExperimentRequest } from './experiment-request.ts';
-import { runAll, withWorkers } from '../terminal/in-parallel.ts';
-import { commandLine, flag, shown } from '../../io/invocation.ts';
+import { withWorkers } from '../terminal/in-parallel.ts';
+import { commandLine } from '../terminal/invocation.ts';
 import { textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
-import { type ProgressState, spanText } from '../terminal/progress.ts';
-import { type TrialEnd, TRIALS } from '../../campaign/workers/trials.ts';
+import { checkFiles, writeFiles } from './experiment-files.ts';
+import type { ExperimentRequest } from './experiment-request.ts';
 
 export async function experiment(request: ExperimentRequest, output: Output): Promise<ExitCode> {
   if (request.name === undefined) return list(request, output);

@@ -6,7 +6,7 @@ import { Worker } from 'node:worker_threads';
 import { printable } from '../../base/printable.ts';
 import { packageUrl } from '../../io/package-files.ts';
 import { historyText } from '../../report/history-text.ts';
-import { CliError, EXIT, type ExitCode } from '../../io/exit.ts';
+import { WhitewaterError, EXIT, type ExitCode } from '../../io/exit.ts';
 import { historyFileAt, sizeOf } from '../../loading/histories/history-files.ts';
 import { type FileOutcome, type FileRequest, judgeFile } from '../../loading/histories/judge-file.ts';
 import { textWidth } from '../terminal/look.ts';
@@ -61,7 +61,7 @@ function bytesOf(file: string): number {
   try {
     return sizeOf(historyFileAt(file));
   } catch (error) {
-    if (error instanceof CliError) return 0;
+    if (error instanceof WhitewaterError) return 0;
     throw error;
   }
 }

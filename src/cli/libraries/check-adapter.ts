@@ -3,13 +3,13 @@ import { setImmediate } from 'node:timers/promises';
 import { printable } from '../../base/printable.ts';
 import { type AdapterCheck, checkAdapter as allChecks } from '../../debug/adapter/adapter-checks.ts';
 import { EXIT, type ExitCode, usageError } from '../../io/exit.ts';
-import { commandLine } from '../../io/invocation.ts';
 import { trapped } from '../../io/trap.ts';
 import { loadSystem, systemSource } from '../../loading/systems.ts';
 import { runUserCode, WHOLE_PROCESS } from '../../loading/whole-process.ts';
 import { adapterCheckText, adapterSummary } from '../../report/adapter-text.ts';
 import type { System } from '../../system-interface/system.ts';
 import { MESSAGE_TYPES } from '../../systems/library/library.ts';
+import { commandLine } from '../terminal/invocation.ts';
 import { textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
 

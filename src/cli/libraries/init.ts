@@ -6,8 +6,9 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statS
 import { basename, join, relative, resolve } from 'node:path';
 import { printable } from '../../base/printable.ts';
 import { EXIT, type ExitCode, failure, reasonOf, usageError } from '../../io/exit.ts';
-import { commandLine, shellWord, shown } from '../../io/invocation.ts';
+import { shellWord, shown } from '../../io/invocation.ts';
 import { packagePath } from '../../io/package-files.ts';
+import { commandLine } from '../terminal/invocation.ts';
 import type { Output } from '../terminal/output.ts';
 
 /** The folder of this package. */
@@ -201,22 +202,19 @@ function readmeOf(skeleton: Skeleton, target: string, changed: string | null): s
   // The commands are for this folder, and the program is elsewhere.
   const program = `node '${quoted(resolve(process.argv[1] ?? ''))}'`;
   const command = (words: string): string => `    ${program} ${words} --system ./${system}`;
+  const building = build === null ? '' : `Build it:\n\n    ${build}\n\n`;
+  const bugs =
+    `\nThis release of the library has bugs. The folder \`${KNOWN}\` has a case for each of them, ` +
+    'and `--known` leaves them out of the result. `check-adapter`\ncan report them too.\n';
   return `# ${basename(target)}
 
 This folder connects a Raft library to Whitewater. ${about}
 ${changed === null ? '' : `${changed}\n`}
-${build === null ? '' : `Build it:\n\n    ${build}\n\n`}In this folder, run a campaign, and check that the library is connected correctly:
+${building}In this folder, run a campaign, and check that the library is connected correctly:
 
 ${command(`campaign --seeds ${SEEDS}${hasKnown(target) ? ` --known ${KNOWN}` : ''}`)}
 ${command('check-adapter')}
-${
-  hasKnown(target)
-    ? `
-This release of the library has bugs. The folder \`${KNOWN}\` has a case for each of them, and \`--known\` leaves them out of the result. \`check-adapter\`
-can report them too.
-`
-    : ''
-}`;
+${hasKnown(target) ? bugs : ''}`;
 }
 
 function packageName(checkout: string): string {

@@ -4,13 +4,9 @@
  */
 import { availableParallelism } from 'node:os';
 import type { InferredOptionTypes, Options, PositionalOptions } from 'yargs';
-import type { StopAt } from '../../run/cases/case-type.ts';
-import { suggestion } from '../../system-interface/nearest.ts';
-import { findProfile } from '../../run/plans/profile.ts';
-import type { SwarmOptions } from '../../run/plans/swarm.ts';
-import type { FixedValues, Profile, System } from '../../system-interface/system.ts';
-import { findVariant, variantsOf } from '../../system-interface/variants.ts';
-import { type CliError, usageError } from '../../io/exit.ts';
+import { MOST_JOBS, MOST_NODES } from '../../campaign/engine/request.ts';
+import { usageError } from '../../io/exit.ts';
+import { STOP_AT, unknownName } from '../../loading/run-options.ts';
 import { type CommonArguments, Output } from '../terminal/output.ts';
 import type { ReporterName } from '../terminal/reporters.ts';
 
@@ -33,7 +29,7 @@ export const systemOption = {
 export const jobsOption = {
   jobs: {
     requiresArg: true,
-    coerce: wholeNumber('--jobs', 1, 512),
+    coerce: wholeNumber('--jobs', 1, MOST_JOBS),
     defaultDescription: 'one per core',
     describe: 'Number of worker threads; it does not change the result',
   },
@@ -49,7 +45,7 @@ export const seedOptions = {
   },
   nodes: {
     requiresArg: true,
-    coerce: wholeNumber('--nodes', 1, 15),
+    coerce: wholeNumber('--nodes', 1, MOST_NODES),
     describe: 'Number of nodes that the cluster starts with',
   },
   set: {
@@ -77,13 +73,6 @@ export function runOptions(seed: string) {
     },
   } as const satisfies Record<string, Options>;
 }
-
-const STOP_AT: readonly StopAt[] = ['rule', 'outcome', 'client', 'end'];
-/** The default for `--stop-at`. */
-export const DEFAULT_STOP_AT: StopAt = 'rule';
-
-/** The default folder for the store and the cases of a campaign. */
-export const DEFAULT_OUT = 'reports';
 
 export const stopAtOption = {
   'stop-at': {
@@ -181,51 +170,6 @@ export function duration(option: string, mostDays = 30): Parser<number> {
       `${option} must be a time such as 500ms, 60s, 2m or 1h, up to ${mostDays}d; found ${JSON.stringify(text)}`,
     );
   });
-}
-
-export function checkMutant(system: System, id: string | undefined, option = '--break'): void {
-  if (id === undefined || findVariant(system, id) !== undefined) return;
-  throw unknownName(
-    option,
-    id,
-    `mutant of ${system.name}`,
-    variantsOf(system).map((variant) => variant.id),
-  );
-}
-
-/** Throws if the system has no such checker. Systems that do not list their checkers accept any name. */
-export function checkChecker({ name, checkers }: System, checker: string | undefined): void {
-  if (checker === undefined || checkers === undefined || checkers.some((known) => known.name === checker)) return;
-  throw unknownName(
-    '--checker',
-    checker,
-    `checker of ${name}`,
-    checkers.map((known) => known.name),
-  );
-}
-
-export function profileOf(system: System, name: string | undefined): Profile {
-  const profile = findProfile(system, name);
-  if (profile !== undefined) return profile;
-  throw unknownName(
-    '--profile',
-    name ?? '',
-    `profile of ${system.name}`,
-    system.profiles.map((known) => known.name),
-  );
-}
-
-/** Combines the options that restrict which plans are drawn. */
-export function swarmOptions(mutant: string | undefined, nodes: number | undefined, fixed?: FixedValues): SwarmOptions {
-  return {
-    ...(mutant === undefined ? {} : { mutant }),
-    ...(nodes === undefined ? {} : { nodes }),
-    ...(fixed === undefined ? {} : { fixed }),
-  };
-}
-
-export function unknownName(option: string, name: string, what: string, known: readonly string[]): CliError {
-  return usageError(`${option} ${name}: no such ${what}; ${suggestion(name, known)}`);
 }
 
 /** Returns a parser for one of several names. */

@@ -7,6 +7,7 @@ import { existsSync } from 'node:fs';
 import { printable } from '../../base/printable.ts';
 import { BatchSize } from '../../campaign/workers/batch-size.ts';
 import { CASES } from '../../campaign/workers/case-trials.ts';
+import { runAll } from '../../campaign/workers/run-all.ts';
 import { BisectPlan } from '../../debug/bisect/bisect-plan.ts';
 import type { BisectPoint, BisectResult } from '../../debug/bisect/bisect-result.ts';
 import { continuations } from '../../debug/bisect/continuations.ts';
@@ -15,7 +16,8 @@ import { probabilityOf, type Tally } from '../../debug/bisect/tally.ts';
 import { inevitableFrom, jumpOf } from '../../debug/bisect/rise.ts';
 import type { Violation } from '../../facts/checker.ts';
 import { EXIT, type ExitCode, usageError } from '../../io/exit.ts';
-import { commandLine, flag, shown } from '../../io/invocation.ts';
+import { flag, shown } from '../../io/invocation.ts';
+import type { ProgressState } from '../../io/progress.ts';
 import { trapped } from '../../io/trap.ts';
 import { tryWrite } from '../../io/whole-file.ts';
 import { Trace } from '../../kernel/trace.ts';
@@ -28,10 +30,10 @@ import type { Case } from '../../run/cases/case-type.ts';
 import { run } from '../../run/run.ts';
 import { findTarget, type ViolatingRun } from '../../run/target.ts';
 import type { System } from '../../system-interface/system.ts';
-import { runAll, withWorkers } from '../terminal/in-parallel.ts';
+import { withWorkers } from '../terminal/in-parallel.ts';
+import { commandLine } from '../terminal/invocation.ts';
 import { tableWidth, textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
-import type { ProgressState } from '../terminal/progress.ts';
 import { type BisectRequest, MOST_POINTS, MOST_RUNS } from './bisect-request.ts';
 import { loadSubject } from './subject.ts';
 
@@ -50,7 +52,7 @@ export async function bisect(request: BisectRequest, output: Output): Promise<Ex
   if (found !== null) {
     const { tallies, interrupted } = await countAll(found, source, request, output);
     const eventWords = runUserCode(userCode, () => trapped(() => tracedWords(found.testCase, system)));
-    result = { ...common, ...told(tallies, eventWords, found.violation), interrupted };
+    result = { ...common, ...findingsOf(tallies, eventWords, found.violation), interrupted };
   }
   const wanted = result.points.length === 0 ? undefined : svg;
   // Reported after the result, which is still worth printing.
@@ -128,7 +130,7 @@ async function countAll(
 }
 
 /** Combines the counts with descriptions of what happened at these events. */
-function told(
+function findingsOf(
   tallies: readonly Tally[],
   words: EventWords,
   violation: Violation,

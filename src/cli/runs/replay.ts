@@ -6,10 +6,8 @@ import { printable } from '../../base/printable.ts';
 import { subjectName } from '../../campaign/engine/subject-name.ts';
 import { EXIT, type ExitCode, usageError } from '../../io/exit.ts';
 import { kindOfPath } from '../../io/input-files.ts';
-import { commandLine } from '../../io/invocation.ts';
 import { trapped } from '../../io/trap.ts';
 import { Trace } from '../../kernel/trace.ts';
-import { checkPageFile, writePage } from '../../loading/pages/page-writer.ts';
 import { knownSystems, loadSystem, systemSource } from '../../loading/systems.ts';
 import { runUserCode, WHOLE_PROCESS } from '../../loading/whole-process.ts';
 import { replayTests } from '../../report/machine/replay-tests.ts';
@@ -21,10 +19,12 @@ import { run } from '../../run/run.ts';
 import { StateAt } from '../../run/state-at.ts';
 import { verify } from '../../run/verify.ts';
 import { programVersion } from '../../run/version.ts';
+import { commandLine } from '../terminal/invocation.ts';
 import { lookOf, textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
 import { replayCorpus } from './corpus.ts';
 import { checkHistoryFile, historyWriter } from './history-writer.ts';
+import { checkPageFile, writePage } from './page-file.ts';
 import { type Subject, subjectOf, type SubjectRequest } from './subject.ts';
 
 export interface ReplayRequest extends SubjectRequest {

@@ -3,13 +3,15 @@
  */
 import { existsSync } from 'node:fs';
 import { basename, dirname, extname } from 'node:path';
+import { DEFAULT_OUT } from '../../campaign/engine/request.ts';
 import type { PlayedCluster, ScenarioResult } from '../../debug/scenario/result.ts';
 import { playScenario } from '../../debug/scenario/scenario.ts';
 import { EXIT, type ExitCode, reasonOf, usageError } from '../../io/exit.ts';
-import { commandLine, flag, shown } from '../../io/invocation.ts';
+import { flag, shown } from '../../io/invocation.ts';
 import { trapped } from '../../io/trap.ts';
 import { Trace } from '../../kernel/trace.ts';
 import { saveCase } from '../../loading/case-files.ts';
+import { checkMutant } from '../../loading/run-options.ts';
 import { builtInNames, loadBuiltIn, loadScenario } from '../../loading/scenario-files.ts';
 import { runUserCode } from '../../loading/whole-process.ts';
 import { scenarioTests } from '../../report/machine/scenario-tests.ts';
@@ -17,7 +19,7 @@ import { scenarioListText, scenarioText } from '../../report/runs/scenario-text.
 import { timeline } from '../../report/runs/timeline.ts';
 import { run } from '../../run/run.ts';
 import { raftSystem } from '../../systems/raft/system.ts';
-import { checkMutant, DEFAULT_OUT } from '../options/options.ts';
+import { commandLine } from '../terminal/invocation.ts';
 import { lookOf, textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
 

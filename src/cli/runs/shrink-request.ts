@@ -3,7 +3,6 @@ import type { SubjectRequest } from './subject.ts';
 
 /** The default number of attempts. It is enough to shrink nine out of ten cases completely. */
 export const DEFAULT_ATTEMPTS = 30_000;
-export const MOST_ATTEMPTS = 1_000_000_000;
 
 export interface ShrinkRequest extends SubjectRequest {
   readonly checker: string | undefined;

@@ -5,6 +5,7 @@
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { printable } from '../../base/printable.ts';
+import { DEFAULT_OUT } from '../../campaign/engine/request.ts';
 import { shrunkResult } from '../../campaign/engine/shrunk-result.ts';
 import { programFileOf, subjectName } from '../../campaign/engine/subject-name.ts';
 import { CASES } from '../../campaign/workers/case-trials.ts';
@@ -12,7 +13,8 @@ import { type Shrinking, shrinkingOf } from '../../campaign/workers/shrink-on-po
 import { NOTHING_TO_SHRINK, type ShrinkResult } from '../../debug/shrink/shrink-result.ts';
 import { EXIT, type ExitCode, usageError } from '../../io/exit.ts';
 import { kindOfPath } from '../../io/input-files.ts';
-import { commandLine, flag, shown } from '../../io/invocation.ts';
+import { flag, shown } from '../../io/invocation.ts';
+import type { ProgressState } from '../../io/progress.ts';
 import { trapped } from '../../io/trap.ts';
 import { tryWrite } from '../../io/whole-file.ts';
 import { caseFileName, shrunkName } from '../../loading/case-files.ts';
@@ -24,11 +26,10 @@ import type { Case } from '../../run/cases/case-type.ts';
 import { formatCase } from '../../run/cases/case.ts';
 import { findTarget, type ViolatingRun } from '../../run/target.ts';
 import type { System } from '../../system-interface/system.ts';
-import { DEFAULT_OUT } from '../options/options.ts';
 import { withWorkers } from '../terminal/in-parallel.ts';
+import { commandLine } from '../terminal/invocation.ts';
 import { textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
-import type { ProgressState } from '../terminal/progress.ts';
 import type { ShrinkRequest } from './shrink-request.ts';
 import { loadSubject } from './subject.ts';
 

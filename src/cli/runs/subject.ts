@@ -6,16 +6,17 @@ import { printable } from '../../base/printable.ts';
 import { subjectName } from '../../campaign/engine/subject-name.ts';
 import { usageError } from '../../io/exit.ts';
 import { kindOfPath } from '../../io/input-files.ts';
-import { commandLine, flag, shown } from '../../io/invocation.ts';
+import { flag, shown } from '../../io/invocation.ts';
 import { readCase } from '../../loading/case-files.ts';
 import { checkValues, readValues } from '../../loading/fixed-values.ts';
+import { checkChecker, checkMutant, DEFAULT_STOP_AT, profileOf, swarmOptions } from '../../loading/run-options.ts';
 import { knownSystems, loadSystem, systemSource } from '../../loading/systems.ts';
 import { valueWords } from '../../loading/value-texts.ts';
 import { WHOLE_PROCESS } from '../../loading/whole-process.ts';
 import type { Case, StopAt } from '../../run/cases/case-type.ts';
 import { drawCase } from '../../run/plans/swarm.ts';
 import type { System } from '../../system-interface/system.ts';
-import { checkChecker, checkMutant, DEFAULT_STOP_AT, profileOf, swarmOptions } from '../options/options.ts';
+import { commandLine } from '../terminal/invocation.ts';
 
 /** The options that select and change the run. */
 export interface SubjectRequest {

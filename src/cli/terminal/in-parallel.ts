@@ -1,13 +1,17 @@
 /**
  * Runs work on a pool of threads while the user sees its progress and can interrupt it.
  */
-import { BatchSize } from '../../campaign/workers/batch-size.ts';
 import { WorkerPool } from '../../campaign/workers/pool.ts';
-import type { Pool, TaskKind } from '../../campaign/workers/task.ts';
+import type { TaskKind } from '../../campaign/workers/task.ts';
+import { ThreadReserve } from '../../campaign/workers/threads.ts';
+import type { ProgressState } from '../../io/progress.ts';
 import type { SystemSource } from '../../loading/systems.ts';
 import { handleInterrupt } from './interrupt.ts';
 import type { Output } from './output.ts';
-import { type ProgressState, showProgress } from './progress.ts';
+import { showProgress } from './progress.ts';
+
+/** The idle threads of the command line. All its pools share them, until the process ends. */
+export const commandThreads = new ThreadReserve();
 
 interface Setup {
   /** The number of threads. */
@@ -27,7 +31,7 @@ export async function withWorkers<Task, Result, Value>(
   work: (pool: WorkerPool<Task, Result>, isStopped: () => boolean) => Promise<Value>,
 ): Promise<Value> {
   const { jobs, source, output, progress, stopping } = setup;
-  const pool = new WorkerPool(kind, { jobs, source, warn: output.warn });
+  const pool = new WorkerPool(kind, { jobs, source, warn: output.warn, reserve: commandThreads });
   let isStopped = false;
   const ignoreInterrupt = handleInterrupt(() => {
     isStopped = true;
@@ -42,34 +46,4 @@ export async function withWorkers<Task, Result, Value>(
     await pool.close();
     ignoreInterrupt();
   }
-}
-
-/**
- * Runs all items of a task on all workers, and returns the results in the order of the items. Returns null if
- * not all results are available, because `stop` returned true or the pool was told to hurry. `stop` is called
- * before each batch. `size` can be shared with other calls. `results` receives each result by the number of
- * its item.
- */
-export async function runAll<Task, Result>(
-  pool: Pool<Task, Result>,
-  kind: TaskKind<Task, Result>,
-  task: Task,
-  stop: () => boolean,
-  size = new BatchSize(),
-  results = new Map<number, Result>(),
-): Promise<readonly Result[] | null> {
-  const count = kind.size(task);
-  let next = 0;
-  const workOn = async (): Promise<void> => {
-    while (next < count && !stop()) {
-      const from = next;
-      next += size.next(Math.ceil((count - from) / (2 * pool.jobs)));
-      const done = await pool.run(kind.part(task, from, next));
-      if (done.results.length > 0) size.learn(done);
-      done.results.forEach((result, i) => results.set(from + i, result));
-    }
-  };
-  await Promise.all(Array.from({ length: 2 * pool.jobs }, workOn));
-  if (results.size < count) return null;
-  return [...results].sort(([one], [other]) => one - other).map(([, result]) => result);
 }

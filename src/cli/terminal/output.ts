@@ -3,10 +3,11 @@
  * standard output receives exactly one JSON document.
  */
 import { Chalk } from 'chalk';
+import { failure } from '../../io/exit.ts';
+import type { Messages } from '../../io/messages.ts';
+import { tryWrite } from '../../io/whole-file.ts';
 import type { TestReport } from '../../report/machine/test-report.ts';
 import { type Paint, PLAIN } from '../../report/terminal/paint.ts';
-import { failure } from '../../io/exit.ts';
-import { tryWrite } from '../../io/whole-file.ts';
 
 /** Writes the result of a command in a format for other programs. */
 export interface Reporter {
@@ -23,7 +24,7 @@ export interface CommonArguments {
   readonly 'no-color': boolean;
 }
 
-export class Output {
+export class Output implements Messages {
   readonly json: boolean;
   readonly quiet: boolean;
   /** The colours for standard output. */
@@ -76,9 +77,9 @@ export class Output {
   }
 
   /** Prints a message that is not part of the result. `--quiet` hides it. */
-  note(message: string): void {
+  readonly note = (message: string): void => {
     if (!this.quiet) this.print(message);
-  }
+  };
 
   /** Prints a warning or an error, even with `--quiet`. */
   readonly warn = (message: string): void => {

@@ -1,16 +1,11 @@
 /**
  * The progress bar. It is shown on standard error, and only if that is a terminal.
  */
-import cliProgress from 'cli-progress';
+import type { ProgressState } from '../../io/progress.ts';
 import type { Output } from './output.ts';
+import cliProgress from 'cli-progress';
 
 const REDRAW_MS = 200;
-
-/** The content of the progress bar. `part` is the completed fraction, from 0 to 1. */
-export interface ProgressState {
-  readonly part: number;
-  readonly text: string;
-}
 
 /** Shows the bar until the returned function is called. Other messages of `output` appear above it. */
 export function showProgress(output: Output, state: () => ProgressState): () => void {
@@ -57,12 +52,4 @@ export function showProgress(output: Output, state: () => ProgressState): () => 
 
 function thousandths(part: number): number {
   return Math.floor(Math.min(1, part) * 1000);
-}
-
-/** Formats a duration: `42 s`, `3 min 20 s` or `1 h 5 min`. */
-export function spanText(seconds: number): string {
-  const whole = Math.max(0, Math.round(seconds));
-  if (whole < 60) return `${whole} s`;
-  if (whole < 3600) return `${Math.floor(whole / 60)} min ${whole % 60} s`;
-  return `${Math.floor(whole / 3600)} h ${Math.floor((whole % 3600) / 60)} min`;
 }

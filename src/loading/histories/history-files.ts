@@ -37,10 +37,8 @@ export function readHistoryFile(file: string): string {
   const bytes = attempt(file, () => readFileSync(file));
   if (isStoredTest(file, bytes)) {
     const beside = STORED.find((name) => existsSync(join(dirname(file), name)));
-    throw usageError(
-      `${printable(file)}: this is Jepsen's binary format; ` +
-        `give ${printable(beside === undefined ? 'the history.edn of the same test' : join(dirname(file), beside))} instead`,
-    );
+    const other = beside === undefined ? 'the history.edn of the same test' : join(dirname(file), beside);
+    throw usageError(`${printable(file)}: this is Jepsen's binary format; give ${printable(other)} instead`);
   }
   if (bytes[0] === 0x1f && bytes[1] === 0x8b)
     throw usageError(`${printable(file)}: the file is compressed; decompress it first, for example with gunzip`);

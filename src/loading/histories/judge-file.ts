@@ -12,7 +12,7 @@ import { judgeRecording } from '../../history/verdicts/judge-recording.ts';
 import type { HistoryLevel, HistoryModelName } from '../../history/verdicts/model-names.ts';
 import type { HistoryModel, Initial } from '../../history/verdicts/judged-history.ts';
 import type { HistoryResult, Span } from '../../history/verdicts/verdict.ts';
-import { CliError, type ExitCode, usageError } from '../../io/exit.ts';
+import { WhitewaterError, type ExitCode, usageError } from '../../io/exit.ts';
 import { historyFileAt, readHistoryFile } from './history-files.ts';
 import { loadModel } from '../model-files.ts';
 
@@ -41,7 +41,7 @@ export async function judgeFile(request: FileRequest): Promise<FileOutcome> {
         : request.model;
     return judgeText(historyFileAt(request.file), model, request);
   } catch (error) {
-    if (error instanceof CliError)
+    if (error instanceof WhitewaterError)
       return { type: 'refused', file: request.file, message: error.message, exitCode: error.exitCode };
     throw error;
   }
@@ -104,7 +104,7 @@ const NOTHING = {
   level: null,
 } as const;
 
-function refusal(file: string, problem: HistoryProblem, how: string): CliError {
+function refusal(file: string, problem: HistoryProblem, how: string): WhitewaterError {
   return usageError(`${printable(file)}: ${historyProblemText(problem)}\n(${how})`);
 }
 

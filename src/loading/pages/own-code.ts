@@ -2,15 +2,15 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import type { Violation } from '../../facts/checker.ts';
-import { isWasm } from '../../runtimes/shared-library/library-file.ts';
-import { accelerated } from '../../runtimes/go/accelerated.ts';
+import type { Words } from '../../io/invocation.ts';
 import type { PageData } from '../../report/html/page-data.ts';
 import { LibraryOverrun } from '../../runtimes/binary-interface/channel.ts';
+import { accelerated } from '../../runtimes/go/accelerated.ts';
+import { isWasm } from '../../runtimes/shared-library/library-file.ts';
 import type { System } from '../../system-interface/system.ts';
+import { systemSource } from '../systems.ts';
 import { bundledModule } from './bundled-module.ts';
 import { strippedModule } from './stripped-module.ts';
-import type { Subject } from '../../cli/runs/subject.ts';
-import { systemSource } from '../systems.ts';
 
 /**
  * The maximum size of a WebAssembly module, without debug information. Browsers refuse to run much larger ones without
@@ -24,7 +24,7 @@ const MOST_MB = 4;
  */
 export function ownCode(
   { isRepeatable = true }: System,
-  words: Subject['words'],
+  words: Words,
   violations: readonly Violation[],
 ): Pick<PageData, 'code' | 'wasm' | 'withoutCode'> {
   const option = words.indexOf('--system');

@@ -28,7 +28,7 @@ function descent(system: System, name: number, length: number, options = {}): re
           swarm: system.swarm,
           stream,
           mate: () => drawPlan(system, profile, 1_000 + stream.below(1_000), options),
-          stranger: () => drawPlan(system, profile, 5_000 + stream.below(1_000), options),
+          freshPlan: () => drawPlan(system, profile, 5_000 + stream.below(1_000), options),
         },
         `guided/${name}/${i}`,
       ),

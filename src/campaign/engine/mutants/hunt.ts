@@ -3,14 +3,13 @@
  */
 import { join } from 'node:path';
 import { printable } from '../../../base/printable.ts';
-import { withWorkers } from '../../../cli/terminal/in-parallel.ts';
-import type { Output } from '../../../cli/terminal/output.ts';
-import { type ProgressState, spanText } from '../../../cli/terminal/progress.ts';
-import { CliError, failure, reasonOf } from '../../../io/exit.ts';
+import { WhitewaterError, failure, reasonOf } from '../../../io/exit.ts';
+import type { Messages } from '../../../io/messages.ts';
+import { type ProgressState, spanText } from '../../../io/progress.ts';
 import { trapped } from '../../../io/trap.ts';
 import type { SystemSource } from '../../../loading/systems.ts';
 import type { System } from '../../../system-interface/system.ts';
-import { runSeed, SEEDS } from '../../workers/batch.ts';
+import { runSeed, type SeedPool } from '../../workers/batch.ts';
 import { keyOf, openSearchLog, type SearchEnd, type SearchLog, type SearchTask } from './search-log.ts';
 import { search, seedSpec } from './search.ts';
 
@@ -23,24 +22,32 @@ export interface HuntRequest {
 /** The finished searches by the key of their task, including those of an earlier run. */
 export type Hunted = ReadonlyMap<string, SearchEnd>;
 
-/** Some searches are missing if the user interrupted the hunt. */
-export async function hunt(
+export interface Hunt {
+  /** Some searches are missing until `run` has ended, and afterwards if it was stopped. */
+  readonly ends: Hunted;
+  /** The number of workers that the remaining searches can use. 0: all searches are finished. */
+  readonly jobs: number;
+  readonly progress: () => ProgressState;
+  readonly run: (pool: SeedPool, isStopped: () => boolean) => Promise<void>;
+}
+
+/** Opens the log of searches, and prepares those that are not finished yet. */
+export function prepareHunt(
   tasks: readonly SearchTask[],
   source: SystemSource,
   system: System,
   request: HuntRequest,
-  output: Output,
-): Promise<Hunted> {
+  messages: Messages,
+): Hunt {
   const log = openLog(request);
   const ends = new Map<string, SearchEnd>();
   for (const task of tasks) {
     const end = log.known.get(keyOf(task));
     if (end !== undefined && stillHolds(task, end, source, system)) ends.set(keyOf(task), end);
   }
-  if (request.resume) output.note(`${ends.size} of ${tasks.length} searches were already finished`);
+  if (request.resume) messages.note(`${ends.size} of ${tasks.length} searches were already finished`);
   const waiting = tasks.filter((task) => !ends.has(keyOf(task)));
   waiting.sort((one, other) => other.seeds - one.seeds);
-  if (waiting.length === 0) return ends;
   const seedsBefore = seedsOf(ends);
   const startMs = performance.now();
   const progress = (): ProgressState => {
@@ -51,19 +58,18 @@ export async function hunt(
     return { part: ends.size / tasks.length, text };
   };
   const jobs = Math.min(request.jobs, waiting.length);
-  const stopping = 'stopping; press Ctrl-C again to stop immediately';
-  await withWorkers(SEEDS, { jobs, source, output, progress, stopping }, async (pool, isStopped) => {
+  const run = async (pool: SeedPool, isStopped: () => boolean): Promise<void> => {
     const huntOn = async (): Promise<void> => {
       for (let task = waiting.shift(); task !== undefined && !isStopped(); task = waiting.shift()) {
-        const end = await search(task, source, pool, isStopped, output.warn);
+        const end = await search(task, source, pool, isStopped, messages.warn);
         if (end === undefined) return;
         ends.set(keyOf(task), end);
         log.add(task, end);
       }
     };
     await Promise.all(Array.from({ length: jobs }, huntOn));
-  });
-  return ends;
+  };
+  return { ends, jobs, progress, run };
 }
 
 export function seedsOf(ends: Hunted): number {
@@ -74,7 +80,7 @@ function openLog({ out, resume }: HuntRequest): SearchLog {
   try {
     return openSearchLog(join(out, 'mutants-searches.jsonl'), resume);
   } catch (error) {
-    if (error instanceof CliError) throw error;
+    if (error instanceof WhitewaterError) throw error;
     throw failure(`--out ${printable(out)}: cannot save finished searches there (${printable(reasonOf(error))})`);
   }
 }

@@ -3,8 +3,8 @@
  * result does not depend on the number of parallel searches.
  */
 import { printable } from '../../../base/printable.ts';
-import { swarmOptions } from '../../../cli/options/options.ts';
 import type { Violation } from '../../../facts/checker.ts';
+import { swarmOptions } from '../../../loading/run-options.ts';
 import type { SystemSource } from '../../../loading/systems.ts';
 import { firstOf, type Kill } from '../../mutants/kills.ts';
 import type { SeedResult } from '../../results/fold.ts';

@@ -1,20 +1,18 @@
 /**
  * The commands that a campaign suggests at its end. They repeat the options that decide what a seed means.
  */
-import { type CampaignSummary, type FoundViolation, noteworthyViolations } from '../../results/summary.ts';
+import { flag, shown, type Words } from '../../../io/invocation.ts';
+import { DEFAULT_STOP_AT } from '../../../loading/run-options.ts';
+import { valueWords } from '../../../loading/value-texts.ts';
 import type { Advice } from '../../../report/terminal/advice.ts';
 import type { System } from '../../../system-interface/system.ts';
 import { findVariant } from '../../../system-interface/variants.ts';
-import { commandLine, flag, shown } from '../../../io/invocation.ts';
-import { DEFAULT_OUT, DEFAULT_STOP_AT } from '../../../cli/options/options.ts';
-import { valueWords } from '../../../loading/value-texts.ts';
-import type { CampaignRequest } from '../request.ts';
-
-type Words = readonly (string | number)[];
+import { type CampaignSummary, type FoundViolation, noteworthyViolations } from '../../results/summary.ts';
+import { type CampaignRequest, DEFAULT_OUT } from '../request.ts';
 
 /** Returns the command that replays this seed with the settings of the campaign. */
 export function replaySeed(request: CampaignRequest, seed: number): string {
-  return commandLine('replay', '--seed', seed, ...drawWords(request));
+  return request.commandLine('replay', '--seed', seed, ...drawWords(request));
 }
 
 /**
@@ -52,8 +50,8 @@ export function afterFindings(
   shrunk: ShrunkBySignature,
 ): Advice {
   const isCut = id !== null && (summary.interrupted || summary.error !== undefined);
-  const goOn = commandLine('campaign', '--resume', id ?? '', ...outWords(request));
-  return [...(isCut ? [[goOn, 'Resume the campaign'] as const] : []), ...ofFindings(request, summary, shrunk)];
+  const resume = request.commandLine('campaign', '--resume', id ?? '', ...outWords(request));
+  return [...(isCut ? [[resume, 'Resume the campaign'] as const] : []), ...ofFindings(request, summary, shrunk)];
 }
 
 function ofFindings(request: CampaignRequest, summary: CampaignSummary, shrunk: ShrunkBySignature): Advice {
@@ -71,7 +69,7 @@ function ofFindings(request: CampaignRequest, summary: CampaignSummary, shrunk: 
  * run may contain others.
  */
 function ofShrunk(
-  { system }: CampaignRequest,
+  { system, commandLine }: CampaignRequest,
   { signatures, violations }: CampaignSummary,
   sought: string,
   isPlayable: boolean,
@@ -163,7 +161,7 @@ function afterPassing(request: CampaignRequest, summary: CampaignSummary, system
       ? []
       : [
           [
-            commandLine('mutants', ...placeWords(request)),
+            request.commandLine('mutants', ...placeWords(request)),
             'Break one rule at a time, and count the seeds until each mutant is found',
           ] as const,
         ]),
@@ -176,7 +174,7 @@ function afterPassing(request: CampaignRequest, summary: CampaignSummary, system
 
 function campaignLine(request: CampaignRequest, ...more: Words): string {
   const called = request.calledAs ?? ['campaign', ...(request.guided ? ['--guided'] : []), ...drawWords(request)];
-  return commandLine(
+  return request.commandLine(
     ...called,
     ...more,
     ...outWords(request),

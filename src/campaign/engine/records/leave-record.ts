@@ -5,17 +5,18 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { printable } from '../../../base/printable.ts';
-import { formatRecord, type NewRecord } from '../../results/record.ts';
+import { WhitewaterError, reasonOf, usageError } from '../../../io/exit.ts';
+import { shown } from '../../../io/invocation.ts';
+import type { Messages } from '../../../io/messages.ts';
+import { writeWhole } from '../../../io/whole-file.ts';
+import { CAMPAIGN_FILE } from '../../../loading/case-files.ts';
 import { programVersion } from '../../../run/version.ts';
 import type { System } from '../../../system-interface/system.ts';
-import { CAMPAIGN_FILE } from '../../../loading/case-files.ts';
-import { CliError, reasonOf, usageError } from '../../../io/exit.ts';
-import { shown } from '../../../io/invocation.ts';
-import type { Output } from '../../../cli/terminal/output.ts';
-import { INDEX, readCases, writePages } from '../../../cli/campaign/report.ts';
-import { writeWhole } from '../../../io/whole-file.ts';
-import { sameAgain } from './advice.ts';
+import { formatRecord, type NewRecord } from '../../results/record.ts';
 import type { CampaignRequest } from '../request.ts';
+import { sameAgain } from './advice.ts';
+import { readCases } from './folder-contents.ts';
+import { INDEX, writePages } from './folder-pages.ts';
 
 /** The results of a campaign. */
 type Ended = Pick<NewRecord, 'summary' | 'figures' | 'next'>;
@@ -54,17 +55,17 @@ export function leaveRecord(
   request: CampaignRequest,
   ended: Ended,
   systems: readonly System[],
-  output: Output,
+  messages: Messages,
 ): string | null {
   const folder = resolve(request.out);
   try {
     writeWhole(join(folder, CAMPAIGN_FILE), recordText(request, ended));
     if (!request.html) return null;
-    const [index = ''] = writePages({ folder, force: true, system: request.system }, systems);
-    output.note(`open ${printable(index)} in a browser`);
+    const [index = ''] = writePages({ folder, force: true, system: request.system }, systems, request.commandLine);
+    messages.note(`open ${printable(index)} in a browser`);
     return null;
   } catch (error) {
-    if (error instanceof CliError) return error.message;
+    if (error instanceof WhitewaterError) return error.message;
     return (
       `${printable(shown(join(folder, CAMPAIGN_FILE)))}: the results cannot be written (${reasonOf(error)}); ` +
       'choose another folder with --out DIR'

@@ -4,16 +4,16 @@
  */
 import { existsSync, rmSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import type { SavedCase } from '../../results/summary.ts';
-import type { Case } from '../../../run/cases/case-type.ts';
+import { shown } from '../../../io/invocation.ts';
 import { caseFileName, saveCase, type SeedDraw } from '../../../loading/case-files.ts';
-import { commandLine, shown } from '../../../io/invocation.ts';
-import type { StoredSettings } from '../../store/settings.ts';
-import { programFileOf } from '../subject-name.ts';
 import { systemSource } from '../../../loading/systems.ts';
-import { runAgain } from './advice.ts';
+import type { Case } from '../../../run/cases/case-type.ts';
+import type { SavedCase } from '../../results/summary.ts';
+import type { StoredSettings } from '../../store/settings.ts';
 import { requestOf } from '../kept-request.ts';
-import type { CampaignRequest } from '../request.ts';
+import type { CampaignRequest, StorePlace } from '../request.ts';
+import { programFileOf } from '../subject-name.ts';
+import { runAgain } from './advice.ts';
 
 const RECORDED = '.recorded.html';
 
@@ -64,7 +64,7 @@ export function savedCases(
       const page = pageOf(seed);
       return {
         file: shown(path),
-        replay: commandLine('replay', shown(path), ...own),
+        replay: request.commandLine('replay', shown(path), ...own),
         ...(existsSync(page) ? { page: shown(page) } : {}),
       };
     },
@@ -72,7 +72,7 @@ export function savedCases(
 }
 
 /** Returns the cases of a stored campaign. */
-export function storedCases(settings: StoredSettings, place: Pick<CampaignRequest, 'out'>): SavedCases {
+export function storedCases(settings: StoredSettings, place: StorePlace): SavedCases {
   return savedCases(requestOf(settings, place), settings.setup, Object.values(settings.knownSignatures));
 }
 

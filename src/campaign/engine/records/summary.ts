@@ -1,40 +1,17 @@
 /**
- * Creates and prints the summary of a campaign, whether it has just run, was stored, or was merged.
+ * Creates the summary of a campaign, whether it has just run, was stored, or was merged.
  */
 import { join } from 'node:path';
-import type { CampaignFold } from '../../results/fold.ts';
-import { GENERATION } from '../../guidance/guided-search.ts';
-import { type CampaignCourse, type CampaignSummary, type ShrunkCase, summarise } from '../../results/summary.ts';
-import type { Advice } from '../../../report/terminal/advice.ts';
-import { campaignText, headLines } from '../../../report/campaigns/campaign-text.ts';
-import { campaignTests } from '../../../report/machine/campaign-tests.ts';
 import { EXIT, type ExitCode } from '../../../io/exit.ts';
 import { shown } from '../../../io/invocation.ts';
-import { textWidth } from '../../../cli/terminal/look.ts';
-import type { Output } from '../../../cli/terminal/output.ts';
+import { valueTexts } from '../../../loading/value-texts.ts';
+import { GENERATION } from '../../guidance/guided-search.ts';
+import type { CampaignFold } from '../../results/fold.ts';
+import { type CampaignCourse, type CampaignSummary, type ShrunkCase, summarise } from '../../results/summary.ts';
 import type { StoredSettings } from '../../store/settings.ts';
 import type { StoredCampaign, StoredShrunk } from '../../store/stored-campaign.ts';
-import { valueTexts } from '../../../loading/value-texts.ts';
+import type { StorePlace } from '../request.ts';
 import { type SavedCases, storedCases } from './saved-cases.ts';
-
-/** Prints the result of a campaign, and passes it to reporters. */
-export function printResult(
-  summary: CampaignSummary,
-  next: Advice,
-  output: Output,
-  heading: readonly string[] = [],
-): void {
-  const { paint, quiet } = output;
-  output.result(
-    summary,
-    () =>
-      [
-        ...heading,
-        quiet ? headLines(summary, textWidth(), paint).join('\n') : campaignText(summary, next, textWidth(), paint),
-      ].join('\n'),
-    () => campaignTests(summary),
-  );
-}
 
 /** `broken` is the number of seeds on which the program itself failed. */
 export function exitCodeOf(summary: CampaignSummary, error: string | null, broken: number): ExitCode {
@@ -46,7 +23,7 @@ export function exitCodeOf(summary: CampaignSummary, error: string | null, broke
 }
 
 /** The results of a campaign. If `coverage` is null, it is calculated from `fold`. */
-export interface Told extends Omit<CampaignCourse, 'saved' | 'known' | 'shrunk'> {
+export interface CampaignResults extends Omit<CampaignCourse, 'saved' | 'known' | 'shrunk'> {
   readonly fold: CampaignFold;
   /** The shrunk cases by signature. */
   readonly shrunk: ReadonlyMap<string, StoredShrunk>;
@@ -56,9 +33,9 @@ export interface Told extends Omit<CampaignCourse, 'saved' | 'known' | 'shrunk'>
 export function summaryOf(
   { setup, guided, fixed, knownSignatures }: StoredSettings,
   cases: SavedCases,
-  told: Told,
+  results: CampaignResults,
 ): CampaignSummary {
-  const { fold, shrunk, corpusSize, ...course } = told;
+  const { fold, shrunk, corpusSize, ...course } = results;
   const guidance = guided ? { generations: Math.ceil(fold.seeds / GENERATION), corpusSize } : null;
   const files = [...fold.findings, ...(guided ? fold.undecided : [])].map(
     ({ seed }) => [seed, cases.find(seed)] as const,
@@ -79,13 +56,13 @@ export function summaryOf(
   );
 }
 
-/** Returns the summary of a campaign that is stored in the folder `out`. */
+/** Returns the summary of a campaign that is stored in the folder `place.out`. */
 export function storedSummary(
   { row, fold, shrunk, corpusSize, coverage }: StoredCampaign,
-  out: string,
+  place: StorePlace,
 ): CampaignSummary {
   const { settings } = row;
-  return summaryOf(settings, storedCases(settings, { out }), {
+  return summaryOf(settings, storedCases(settings, place), {
     fold,
     shrunk,
     corpusSize,

@@ -3,9 +3,10 @@
  * have the same settings, and have consecutive seeds. Otherwise it throws an error that says what is missing.
  */
 import { usageError } from '../../../io/exit.ts';
-import { commandLine, shown } from '../../../io/invocation.ts';
+import { type CommandLine, shown } from '../../../io/invocation.ts';
 import type { StoredPart } from '../../store/store.ts';
 import type { CampaignRow } from '../../store/stored-campaign.ts';
+import type { StorePlace } from '../request.ts';
 import { campaignName, findCampaign } from './references.ts';
 import { differences } from './what-ran.ts';
 
@@ -17,16 +18,19 @@ export interface Part extends StoredPart {
  * Returns the parts in the order of their seeds. `given` contains folders of stores or single campaigns, as
  * on the command line.
  */
-export function findParts(given: readonly string[], out: string): readonly Part[] {
-  return neededOf(given.flatMap((each) => partsIn(each, out)));
+export function findParts(given: readonly string[], place: StorePlace): readonly Part[] {
+  return neededOf(
+    given.flatMap((each) => partsIn(each, place)),
+    place.commandLine,
+  );
 }
 
 /**
  * Finds the campaigns that a folder stands for: its latest campaign. If that is a shard, all shards of the
  * same campaign are included.
  */
-function partsIn(given: string, out: string): readonly Part[] {
-  const { store, id, isExact } = findCampaign(given, out);
+function partsIn(given: string, place: StorePlace): readonly Part[] {
+  const { store, id, isExact } = findCampaign(given, place);
   const rows = store.rows();
   // Skip the results of earlier merges, unless there is nothing else.
   const last = isExact ? store.row(id) : (rows.findLast(({ settings }) => !settings.merged) ?? store.row(id));
@@ -47,7 +51,7 @@ function partsIn(given: string, out: string): readonly Part[] {
  * Checks that the parts fit together, and sorts them by their seeds. If `--stop-on-first` ended a part, the
  * later parts are left out.
  */
-function neededOf(parts: readonly Part[]): readonly Part[] {
+function neededOf(parts: readonly Part[], commandLine: CommandLine): readonly Part[] {
   const sorted = [...parts].sort((a, b) => a.row.first_seed - b.row.first_seed || a.id - b.id);
   const needed: Part[] = [];
   for (const part of sorted) {

@@ -4,8 +4,9 @@
  */
 import { printable } from '../../../base/printable.ts';
 import { usageError } from '../../../io/exit.ts';
-import { shown } from '../../../io/invocation.ts';
+import { type CommandLine, shown } from '../../../io/invocation.ts';
 import { Store, type StoredPart } from '../../store/store.ts';
+import type { StorePlace } from '../request.ts';
 
 export interface Reference extends StoredPart {
   /** Whether the argument names one campaign, and not only a folder. */
@@ -16,15 +17,15 @@ export interface Reference extends StoredPart {
  * `7` and `last` are campaigns of the store in `out`. `DIR` is the latest campaign of another store, and
  * `DIR#7` is any campaign of that store.
  */
-export function findCampaign(given: string, out: string): Reference {
-  if (given === 'last') return referenceTo(out, undefined);
-  if (/^\d+$/.test(given)) return referenceTo(out, given);
+export function findCampaign(given: string, { out, commandLine }: StorePlace): Reference {
+  if (given === 'last') return referenceTo(out, undefined, commandLine);
+  if (/^\d+$/.test(given)) return referenceTo(out, given, commandLine);
   const [, folder = given, id] = /^(.+)#(\d+)$/.exec(given) ?? [];
-  return referenceTo(folder, id);
+  return referenceTo(folder, id, commandLine);
 }
 
-function referenceTo(folder: string, id: string | undefined): Reference {
-  const store = new Store(folder, 'read');
+function referenceTo(folder: string, id: string | undefined, commandLine: CommandLine): Reference {
+  const store = new Store(folder, 'read', commandLine);
   return { store, id: id === undefined ? store.last() : numberOf(id), isExact: id !== undefined };
 }
 

@@ -1,31 +1,43 @@
 /**
- * `merge DIR…`: combines the shards of a campaign, or campaigns with consecutive seeds. The result, including
+ * Combines the shards of a campaign, or campaigns with consecutive seeds. The result, including
  * the digest, is the same as that of a single campaign with all these seeds.
  */
 import { copyFileSync, existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { printable } from '../../base/printable.ts';
-import { CampaignFold } from '../../campaign/results/fold.ts';
-import { CliError, type ExitCode, failure, reasonOf, usageError } from '../../io/exit.ts';
-import type { Output } from '../terminal/output.ts';
-import type { StoredSettings } from '../../campaign/store/settings.ts';
-import { Store } from '../../campaign/store/store.ts';
-import type { CampaignRow, StoredCampaign, StoredShrunk } from '../../campaign/store/stored-campaign.ts';
-import { makeFolder } from '../../io/whole-file.ts';
-import { afterFindings } from '../../campaign/engine/records/advice.ts';
-import { requestOf } from '../../campaign/engine/kept-request.ts';
-import { leaveRecord } from '../../campaign/engine/records/leave-record.ts';
-import { findParts, type Part } from '../../campaign/engine/stored/parts.ts';
-import { type SavedCases, storedCases } from '../../campaign/engine/records/saved-cases.ts';
-import { MOST_SHRUNK } from '../../campaign/engine/shrinking.ts';
-import { exitCodeOf, storedSummary, printResult } from '../../campaign/engine/records/summary.ts';
+import { printable } from '../../../base/printable.ts';
+import { WhitewaterError, type ExitCode, failure, reasonOf, usageError } from '../../../io/exit.ts';
+import type { Messages } from '../../../io/messages.ts';
+import { makeFolder } from '../../../io/whole-file.ts';
+import type { Advice } from '../../../report/terminal/advice.ts';
+import { CampaignFold } from '../../results/fold.ts';
+import type { CampaignSummary } from '../../results/summary.ts';
+import type { StoredSettings } from '../../store/settings.ts';
+import { Store } from '../../store/store.ts';
+import type { CampaignRow, StoredCampaign, StoredShrunk } from '../../store/stored-campaign.ts';
+import { requestOf } from '../kept-request.ts';
+import { afterFindings } from '../records/advice.ts';
+import { leaveRecord } from '../records/leave-record.ts';
+import { type SavedCases, storedCases } from '../records/saved-cases.ts';
+import { exitCodeOf, storedSummary } from '../records/summary.ts';
+import type { StorePlace } from '../request.ts';
+import { MOST_SHRUNK } from '../shrinking.ts';
+import { findParts, type Part } from './parts.ts';
+
+export interface Merged {
+  readonly summary: CampaignSummary;
+  readonly next: Advice;
+  /** Why `campaign.json` could not be written, or null. */
+  readonly problem: string | null;
+  readonly exitCode: ExitCode;
+}
 
 /**
  * `given` contains folders with a store, or single campaigns in them (`DIR#ID`). The merged campaign is stored
- * in the folder `out`.
+ * in the folder `place.out`.
  */
-export function merge(given: readonly string[], out: string, output: Output): ExitCode {
-  const parts = findParts(given, out);
+export function mergeCampaigns(given: readonly string[], place: StorePlace, messages: Messages): Merged {
+  const { out, commandLine } = place;
+  const parts = findParts(given, place);
   const [first, last] = [parts[0], parts.at(-1)];
   if (first === undefined || last === undefined) throw usageError('merge needs the folders of the shards');
   const {
@@ -42,8 +54,8 @@ export function merge(given: readonly string[], out: string, output: Output): Ex
     merged: true,
   };
   const shrunk = shrunkOf(fold, stored);
-  copyCases(parts, fold, shrunk, storedCases(joined, { out }), out);
-  const store = new Store(out, 'create');
+  copyCases(parts, fold, shrunk, storedCases(joined, place), out);
+  const store = new Store(out, 'create', commandLine);
   const sum = (of: (row: CampaignRow) => number): number => parts.reduce((total, { row }) => total + of(row), 0);
   const id = store.join(joined, parts, {
     fold,
@@ -52,20 +64,18 @@ export function merge(given: readonly string[], out: string, output: Output): Ex
     wallSeconds: sum((row) => row.wall_seconds),
     wallSecondsShrinking: sum((row) => row.wall_seconds_shrinking),
   });
-  const merged = store.read(id, { toTell: true });
+  const merged = store.read(id, { forSummary: true });
   store.close();
-  const request = requestOf(joined, { out });
-  const summary = storedSummary(merged, out);
+  const request = requestOf(joined, place);
+  const summary = storedSummary(merged, place);
   const next = afterFindings(request, id, summary, merged.shrunk);
-  const error = leaveRecord(
+  const problem = leaveRecord(
     request,
     { summary, figures: fold.figures.figures(fold.coverage.curve()), next },
     [],
-    output,
+    messages,
   );
-  printResult(summary, next, output);
-  if (error !== null) output.warn(error);
-  return exitCodeOf(summary, error, fold.broken);
+  return { summary, next, problem, exitCode: exitCodeOf(summary, problem, fold.broken) };
 }
 
 /**
@@ -108,7 +118,7 @@ function copyCases(
       makeFolder(resolve(out));
       copyFileSync(source, join(out, name));
     } catch (error) {
-      if (error instanceof CliError) throw error;
+      if (error instanceof WhitewaterError) throw error;
       throw failure(
         `${printable(join(out, name))}: the case cannot be copied (${reasonOf(error)}); ` +
           'choose another folder with --out DIR',
