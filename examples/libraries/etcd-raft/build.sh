@@ -12,7 +12,7 @@ case ${1:-} in
     trap 'rm -rf "$folder"' EXIT
     cp -R "$(go list -m -f '{{.Dir}}' go.etcd.io/raft/v3)" "$folder/raft"
     chmod -R u+w "$folder/raft"
-    patch -s -p1 -d "$folder/raft" < patched.diff
+    go run whitewater/cmd/apply-edits patched.edits "$folder/raft"
     cp go.mod "$folder/go.mod"
     cp go.sum "$folder/go.sum"
     go mod edit -replace "go.etcd.io/raft/v3=$folder/raft" "$folder/go.mod"

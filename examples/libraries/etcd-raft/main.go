@@ -19,8 +19,8 @@ func init() {
 	whitewater.Export(whitewater.Library{
 		Name:  "etcd-raft",
 		Start: start,
-		Features: whitewater.Reads | whitewater.Leases | whitewater.Campaign | whitewater.Transfer | whitewater.Snapshots |
-			whitewater.Membership | whitewater.JointChanges,
+		Features: whitewater.Reads | whitewater.Leases | whitewater.Campaign | whitewater.Transfer |
+			whitewater.Snapshots | whitewater.Membership | whitewater.JointChanges,
 	})
 	rand.Reader = luck{}
 }
@@ -68,7 +68,8 @@ func start(host *whitewater.Host, s whitewater.Start) whitewater.Node {
 	}
 	var err error
 	n.raft, err = raft.NewRawNode(&raft.Config{
-		ID: uint64(s.ID), ElectionTick: s.ElectionTicks, HeartbeatTick: s.HeartbeatTicks, Storage: n, Applied: s.Snapshot.Index,
+		ID: uint64(s.ID), ElectionTick: s.ElectionTicks, HeartbeatTick: s.HeartbeatTicks, Storage: n,
+		Applied:            s.Snapshot.Index,
 		AsyncStorageWrites: true, MaxSizePerMsg: uint64(s.MaxBatchBytes), MaxInflightMsgs: s.MaxInFlight,
 		// Otherwise, a removed leader leads until somebody shuts it down.
 		StepDownOnRemoval: true,
@@ -84,7 +85,8 @@ func (n *node) recover(s whitewater.Start) {
 		must(n.storage.ApplySnapshot(n.snapshotOf(s.Snapshot)))
 	}
 	if s.Term > 0 {
-		must(n.storage.SetHardState(&pb.HardState{Term: &s.Term, Vote: proto.Uint64(uint64(s.Vote)), Commit: &s.Commit}))
+		state := &pb.HardState{Term: &s.Term, Vote: proto.Uint64(uint64(s.Vote)), Commit: &s.Commit}
+		must(n.storage.SetHardState(state))
 	}
 	entries := make([]*pb.Entry, len(s.Entries))
 	for i := range s.Entries {
@@ -119,7 +121,10 @@ var roles = map[raft.StateType]whitewater.Role{
 
 func (n *node) Status() whitewater.Status {
 	s := n.raft.BasicStatus()
-	return whitewater.Status{Term: s.GetTerm(), Vote: uint32(s.GetVote()), Role: roles[s.RaftState], Leader: uint32(s.Lead), Commit: s.GetCommit()}
+	return whitewater.Status{
+		Term: s.GetTerm(), Vote: uint32(s.GetVote()), Role: roles[s.RaftState],
+		Leader: uint32(s.Lead), Commit: s.GetCommit(),
+	}
 }
 
 func (n *node) do(act func()) {
@@ -211,7 +216,9 @@ func (n *node) append(message *pb.Message) {
 	if snapshot := message.GetSnapshot(); !raft.IsEmptySnap(snapshot) {
 		must(n.storage.ApplySnapshot(snapshot))
 		n.members = snapshot.GetMetadata().GetConfState()
-		n.host.PutSnapshot(whitewater.Entry{Index: snapshot.GetMetadata().GetIndex(), Term: snapshot.GetMetadata().GetTerm(), Data: snapshot.GetData()})
+		n.host.PutSnapshot(whitewater.Entry{
+			Index: snapshot.GetMetadata().GetIndex(), Term: snapshot.GetMetadata().GetTerm(), Data: snapshot.GetData(),
+		})
 	}
 	state := &pb.HardState{Term: message.Term, Vote: message.Vote, Commit: message.Commit}
 	if !raft.IsEmptyHardState(state) {
@@ -219,7 +226,9 @@ func (n *node) append(message *pb.Message) {
 		n.host.PutState(state.GetTerm(), uint32(state.GetVote()), state.GetCommit())
 	}
 	for _, entry := range message.GetEntries() {
-		n.host.PutEntry(whitewater.Entry{Index: entry.GetIndex(), Term: entry.GetTerm(), Data: entry.GetData(), IsOwn: isChange(entry)})
+		n.host.PutEntry(whitewater.Entry{
+			Index: entry.GetIndex(), Term: entry.GetTerm(), Data: entry.GetData(), IsOwn: isChange(entry),
+		})
 	}
 	must(n.storage.Append(message.GetEntries()))
 	n.lastWrite++
@@ -256,7 +265,8 @@ func (n *node) send(message *pb.Message) {
 		kind = whitewater.Other
 	}
 	about := whitewater.About{
-		Type: kind, Term: message.GetTerm(), Granted: !message.GetReject(), Matches: !message.GetReject(), MatchIndex: message.GetIndex(),
+		Type: kind, Term: message.GetTerm(),
+		Granted: !message.GetReject(), Matches: !message.GetReject(), MatchIndex: message.GetIndex(),
 	}
 	if entries := message.GetEntries(); len(entries) > 0 {
 		about.EntryCount, about.LastEntryTerm = len(entries), entries[len(entries)-1].GetTerm()
@@ -272,7 +282,8 @@ func (n *node) send(message *pb.Message) {
 }
 
 func (n *node) snapshotOf(s whitewater.Entry) *pb.Snapshot {
-	return &pb.Snapshot{Data: s.Data, Metadata: &pb.SnapshotMetadata{Index: &s.Index, Term: &s.Term, ConfState: n.members}}
+	metadata := &pb.SnapshotMetadata{Index: &s.Index, Term: &s.Term, ConfState: n.members}
+	return &pb.Snapshot{Data: s.Data, Metadata: metadata}
 }
 
 func must(err error) {

@@ -24,7 +24,8 @@ func (n *node) ChangeMembers(members whitewater.Members) bool {
 	staying := append(slices.Clone(members.Voters), members.Learners...)
 	for _, id := range slices.Concat(n.members.GetVoters(), n.members.GetLearners()) {
 		if !slices.Contains(staying, uint32(id)) {
-			change.Changes = append(change.Changes, &pb.ConfChangeSingle{Type: pb.ConfChangeRemoveNode.Enum(), NodeId: &id})
+			removal := &pb.ConfChangeSingle{Type: pb.ConfChangeRemoveNode.Enum(), NodeId: &id}
+			change.Changes = append(change.Changes, removal)
 		}
 	}
 	var err error
@@ -38,7 +39,8 @@ func (n *node) applyChange(entry *pb.Entry) {
 	must(proto.Unmarshal(entry.GetData(), change))
 	n.members = n.raft.ApplyConfChange(change)
 	n.host.UseMembers(entry.GetIndex(), whitewater.Members{
-		Voters: idsOf(n.members.GetVoters()), OldVoters: idsOf(n.members.GetVotersOutgoing()), Learners: idsOf(n.members.GetLearners()),
+		Voters: idsOf(n.members.GetVoters()), OldVoters: idsOf(n.members.GetVotersOutgoing()),
+		Learners: idsOf(n.members.GetLearners()),
 	})
 }
 
@@ -46,7 +48,8 @@ func isChange(entry *pb.Entry) bool { return entry.GetType() != pb.EntryNormal }
 
 func stateOf(members whitewater.Members) *pb.ConfState {
 	return &pb.ConfState{
-		Voters: nodesOf(members.Voters), VotersOutgoing: nodesOf(members.OldVoters), Learners: nodesOf(members.Learners),
+		Voters: nodesOf(members.Voters), VotersOutgoing: nodesOf(members.OldVoters),
+		Learners:  nodesOf(members.Learners),
 		AutoLeave: proto.Bool(len(members.OldVoters) > 0),
 	}
 }

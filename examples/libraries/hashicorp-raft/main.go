@@ -91,7 +91,9 @@ func (n *node) insist(request func() raft.Future) {
 func (n *node) Campaign() {
 	if n.raft.State() != raft.Leader {
 		header := raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}
-		n.transport.requests <- raft.RPC{Command: &raft.TimeoutNowRequest{RPCHeader: header}, RespChan: make(chan raft.RPCResponse, 1)}
+		n.transport.requests <- raft.RPC{
+			Command: &raft.TimeoutNowRequest{RPCHeader: header}, RespChan: make(chan raft.RPCResponse, 1),
+		}
 	}
 }
 

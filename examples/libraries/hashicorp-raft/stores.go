@@ -63,7 +63,8 @@ func (d *disk) bootstrap(voters []uint32) {
 	}
 	var members raft.Configuration
 	for _, voter := range voters {
-		members.Servers = append(members.Servers, raft.Server{ID: idOf(voter), Address: raft.ServerAddress(idOf(voter))})
+		server := raft.Server{ID: idOf(voter), Address: raft.ServerAddress(idOf(voter))}
+		members.Servers = append(members.Servers, server)
 	}
 	entry := &raft.Log{Index: 1, Term: 1, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(members)}
 	d.write(map[string]string{currentTerm: "1"}, entry)

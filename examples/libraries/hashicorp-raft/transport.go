@@ -92,7 +92,9 @@ func (t *transport) InstallSnapshot(
 	panic("snapshots are off")
 }
 
-func (t *transport) AppendEntries(id raft.ServerID, _ raft.ServerAddress, request *raft.AppendEntriesRequest, response *raft.AppendEntriesResponse) error {
+func (t *transport) AppendEntries(
+	id raft.ServerID, _ raft.ServerAddress, request *raft.AppendEntriesRequest, response *raft.AppendEntriesResponse,
+) error {
 	about := whitewater.About{Type: whitewater.AppendEntries, Term: request.Term, EntryCount: len(request.Entries)}
 	if isHeartbeat(request) {
 		about.Type = whitewater.Heartbeat
@@ -102,23 +104,32 @@ func (t *transport) AppendEntries(id raft.ServerID, _ raft.ServerAddress, reques
 	return t.call(id, appendEntries, about, request, response)
 }
 
-func (t *transport) RequestVote(id raft.ServerID, _ raft.ServerAddress, request *raft.RequestVoteRequest, response *raft.RequestVoteResponse) error {
+func (t *transport) RequestVote(
+	id raft.ServerID, _ raft.ServerAddress, request *raft.RequestVoteRequest, response *raft.RequestVoteResponse,
+) error {
 	t.voteTerm = request.Term
-	return t.call(id, requestVote, whitewater.About{Type: whitewater.RequestVote, Term: request.Term}, request, response)
+	about := whitewater.About{Type: whitewater.RequestVote, Term: request.Term}
+	return t.call(id, requestVote, about, request, response)
 }
 
-func (t *transport) RequestPreVote(id raft.ServerID, _ raft.ServerAddress, request *raft.RequestPreVoteRequest, response *raft.RequestPreVoteResponse) error {
+func (t *transport) RequestPreVote(
+	id raft.ServerID, _ raft.ServerAddress, request *raft.RequestPreVoteRequest, response *raft.RequestPreVoteResponse,
+) error {
 	t.preVoteTerm = request.Term
-	return t.call(id, requestPreVote, whitewater.About{Type: whitewater.RequestPreVote, Term: request.Term}, request, response)
+	about := whitewater.About{Type: whitewater.RequestPreVote, Term: request.Term}
+	return t.call(id, requestPreVote, about, request, response)
 }
 
-func (t *transport) TimeoutNow(id raft.ServerID, _ raft.ServerAddress, request *raft.TimeoutNowRequest, response *raft.TimeoutNowResponse) error {
+func (t *transport) TimeoutNow(
+	id raft.ServerID, _ raft.ServerAddress, request *raft.TimeoutNowRequest, response *raft.TimeoutNowResponse,
+) error {
 	return t.call(id, timeoutNow, whitewater.About{Type: whitewater.TimeoutNow}, request, response)
 }
 
 // Only heartbeats have no commit index. The library distinguishes them in the same way.
 func isHeartbeat(request *raft.AppendEntriesRequest) bool {
-	return request.PrevLogEntry == 0 && request.PrevLogTerm == 0 && len(request.Entries) == 0 && request.LeaderCommitIndex == 0
+	return request.PrevLogEntry == 0 && request.PrevLogTerm == 0 &&
+		len(request.Entries) == 0 && request.LeaderCommitIndex == 0
 }
 
 func (t *transport) call(to raft.ServerID, kind rpcType, about whitewater.About, request, response any) error {

@@ -79,7 +79,9 @@ static void heap_free(void *data, void *memory) {
   free(block);
 }
 
-static struct raft_heap heap = { .malloc = heap_malloc, .calloc = heap_calloc, .realloc = heap_realloc, .free = heap_free };
+static struct raft_heap heap = {
+  .malloc = heap_malloc, .calloc = heap_calloc, .realloc = heap_realloc, .free = heap_free,
+};
 
 /* ---- Callbacks: the library expects them only after the function that has started the request returns ---- */
 
@@ -309,7 +311,8 @@ static ww_about about(const struct raft_message *message) {
     case RAFT_IO_INSTALL_SNAPSHOT: {
       const struct raft_install_snapshot *args = &message->install_snapshot;
       return (ww_about){
-        .type = WW_INSTALL_SNAPSHOT, .term = args->term, .snapshot_index = args->last_index - 1, .snapshot_term = args->last_term,
+        .type = WW_INSTALL_SNAPSHOT, .term = args->term,
+        .snapshot_index = args->last_index - 1, .snapshot_term = args->last_term,
       };
     }
     default:
@@ -339,8 +342,8 @@ static int io_set_vote(struct raft_io *io, raft_id vote) {
   return 0;
 }
 
-static int io_load(struct raft_io *io, raft_term *term, raft_id *vote, struct raft_snapshot **snapshot, raft_index *first,
-                   struct raft_entry *loaded[], size_t *count) {
+static int io_load(struct raft_io *io, raft_term *term, raft_id *vote, struct raft_snapshot **snapshot,
+                   raft_index *first, struct raft_entry *loaded[], size_t *count) {
   node *n = io->impl;
   const ww_start *disk = n->disk;
   const ww_entry *last = &disk->snapshot;
@@ -381,7 +384,8 @@ static void after_send(node *n, void *request) {
   ((struct raft_io_send *)request)->cb(request, 0);
 }
 
-static int io_send(struct raft_io *io, struct raft_io_send *request, const struct raft_message *message, raft_io_send_cb sent) {
+static int io_send(struct raft_io *io, struct raft_io_send *request, const struct raft_message *message,
+                   raft_io_send_cb sent) {
   node *n = io->impl;
   /* Here `raft_uv`, the transport that comes with the library, reads an address that does not exist. */
   if (!is_member(n, message->server_id)) {
@@ -405,8 +409,8 @@ static void after_append(node *n, void *request) {
   ((struct raft_io_append *)request)->cb(request, 0);
 }
 
-static int io_append(struct raft_io *io, struct raft_io_append *request, const struct raft_entry appended[], unsigned count,
-                     raft_io_append_cb stored) {
+static int io_append(struct raft_io *io, struct raft_io_append *request, const struct raft_entry appended[],
+                     unsigned count, raft_io_append_cb stored) {
   node *n = io->impl;
   for (unsigned i = 0; i < count; i++) {
     const struct raft_entry *entry = &appended[i];
@@ -553,7 +557,9 @@ static void *start(ww_host *host, const ww_start *disk) {
     .set_term = io_set_term, .set_vote = io_set_vote, .send = io_send, .append = io_append, .truncate = io_truncate,
     .snapshot_put = io_snapshot_put, .snapshot_get = io_snapshot_get, .time = io_time, .random = io_random,
   };
-  n->fsm = (struct raft_fsm){ .version = 1, .data = n, .apply = fsm_apply, .snapshot = fsm_snapshot, .restore = fsm_restore };
+  n->fsm = (struct raft_fsm){
+    .version = 1, .data = n, .apply = fsm_apply, .snapshot = fsm_snapshot, .restore = fsm_restore,
+  };
 
   raft_init(&n->raft, &n->io, &n->fsm, disk->id, "");
   const unsigned tick_us = (unsigned)disk->tick_us;
@@ -583,7 +589,9 @@ static void stop(void *of) {
 static ww_status status(void *of) {
   node *n = of;
   const struct raft *r = &n->raft;
-  ww_status now = { .term = r->current_term, .vote = (uint32_t)r->voted_for, .role = WW_FOLLOWER, .commit = r->commit_index - 1 };
+  ww_status now = {
+    .term = r->current_term, .vote = (uint32_t)r->voted_for, .role = WW_FOLLOWER, .commit = r->commit_index - 1,
+  };
   raft_id leader;
   const char *address;
   raft_leader(&n->raft, &leader, &address);
@@ -641,7 +649,7 @@ static void compact(void *of, const ww_entry *snapshot) {
 }
 
 static const ww_library library = {
-  .name = "libraft", .fixed_check_quorum = 'y', .start = start, .stop = stop, .status = status, .tick = tick, .receive = receive,
-  .propose = propose, .stored = stored, .transfer = transfer, .compact = compact,
+  .name = "libraft", .fixed_check_quorum = 'y', .start = start, .stop = stop, .status = status, .tick = tick,
+  .receive = receive, .propose = propose, .stored = stored, .transfer = transfer, .compact = compact,
 };
 WHITEWATER_EXPORT(library)

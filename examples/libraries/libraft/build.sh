@@ -12,7 +12,8 @@ compile() {
 if [ $# -gt 0 ]; then
   source=$(cd "$1" && pwd)
   if [ ! -f "$source/src/raft.h" ]; then
-    echo "build.sh: $1 has no file src/raft.h. Give the folder of dqlite's source code, for example from: apt-get source dqlite" >&2
+    echo "build.sh: $1 has no file src/raft.h." \
+      "Give the folder of dqlite's source code, for example from: apt-get source dqlite" >&2
     exit 1
   fi
   cd "$source"
@@ -25,7 +26,8 @@ if [ $# -gt 0 ]; then
     touch "$stub/uv.h"
     clang --target=wasm32-wasi -mexec-model=reactor -std=gnu11 -O2 -w "-I$stub" "-I$here/../../../sdk/c" \
       -D_GNU_SOURCE -DIN_DQLITE -DSYS_gettid=0 '-Dsyscall(number)=0' -D_WASI_EMULATED_GETPID -Isrc -Iinclude \
-      -o "$here/libraft-$(basename "$source").wasm" "$here/adapter.c" $files src/lib/sm.c src/tracing.c -lwasi-emulated-getpid
+      -o "$here/libraft-$(basename "$source").wasm" "$here/adapter.c" $files src/lib/sm.c src/tracing.c \
+      -lwasi-emulated-getpid
   else
     compile -w -D_GNU_SOURCE -DIN_DQLITE -Isrc -Iinclude -o "$here/libraft-$(basename "$source").so" \
       "$here/adapter.c" $files src/lib/sm.c src/tracing.c -Wl,--no-undefined
@@ -34,7 +36,8 @@ if [ $# -gt 0 ]; then
 fi
 
 if ! echo '#include <raft.h>' | cc -E - >/dev/null 2>&1; then
-  echo "build.sh: there is no raft.h. Install the library and its headers, on Debian 12 with: apt-get install libraft-dev" >&2
+  echo "build.sh: there is no raft.h." \
+    "Install the library and its headers, on Debian 12 with: apt-get install libraft-dev" >&2
   exit 1
 fi
 compile -o "$here/libraft.so" "$here/adapter.c" -lraft

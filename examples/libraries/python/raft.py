@@ -131,8 +131,10 @@ class Node:
         for to in nodes or self.others():
             previous = self.next[to] - 1
             entries = self.log[previous:previous + 16]
-            about = {"type": "appendEntries", "entryCount": len(entries), "lastEntryTerm": entries[-1][0] if entries else 0}
-            self.send(to, about, previous=previous, previousTerm=self.term_at(previous), entries=entries, commit=self.commit)
+            last_term = entries[-1][0] if entries else 0
+            about = {"type": "appendEntries", "entryCount": len(entries), "lastEntryTerm": last_term}
+            self.send(to, about, previous=previous, previousTerm=self.term_at(previous), entries=entries,
+                      commit=self.commit)
 
     def count_replicas(self):
         held = sorted(self.match.values(), reverse=True)[len(self.voters) // 2]
@@ -151,7 +153,8 @@ class Node:
             self.log[index - 1:] = entries
         self.writes += 1
         self.waiting[self.writes] = (self.term, then)
-        records = [{"type": "entry", "index": index + i, "term": term, "data": data} for i, (term, data) in enumerate(entries)]
+        records = [{"type": "entry", "index": index + i, "term": term, "data": data}
+                   for i, (term, data) in enumerate(entries)]
         self.do.append({"type": "write", "records": records, "id": self.writes})
 
     def store(self):
@@ -160,7 +163,8 @@ class Node:
 
     def send(self, to, about, **body):
         about["term"] = self.term
-        self.do.append({"type": "send", "to": to, "about": about, "body": {"type": about["type"], "term": self.term, **body}})
+        message = {"type": about["type"], "term": self.term, **body}
+        self.do.append({"type": "send", "to": to, "about": about, "body": message})
 
     def wait_again(self):
         if self.random:
@@ -186,7 +190,8 @@ def main():
         event = json.loads(line)
         name, number = event["event"], event.get("node")
         if name == "describe":
-            answer = {"name": "python-raft", "features": ["campaign"], "fixed": {"preVote": False, "checkQuorum": False}}
+            fixed = {"preVote": False, "checkQuorum": False}
+            answer = {"name": "python-raft", "features": ["campaign"], "fixed": fixed}
         elif name == "stop":
             del nodes[number]
             answer = {}

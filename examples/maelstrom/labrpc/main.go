@@ -12,8 +12,8 @@ import (
 
 func main() {
 	node := maelstrom.NewNode()
-	// All nodes start at the same virtual time. Some Rafts take the seed of their random numbers from the clock, and then
-	// all of them would always have the same election timeout.
+	// All nodes start at the same virtual time. Some Rafts take the seed of their random numbers from the clock,
+	// and then all of them would always have the same election timeout.
 	time.Sleep(time.Duration(rand.Intn(10_000)) * time.Microsecond)
 	store := startStore(node, raft.Make)
 	node.Run(func(message maelstrom.Message) {

@@ -55,18 +55,21 @@ func main() {
 	fmt.Println("The partition has healed. After 10,000 ticks:")
 	for _, id := range []uint64{3, 4, 5} {
 		status := nodes[id].BasicStatus()
-		fmt.Printf("Node %d is a %v of term %d, with a log up to index %d.\n", id, status.RaftState, status.GetTerm(), nodes[id].lastIndex())
+		fmt.Printf("Node %d is a %v of term %d, with a log up to index %d.\n",
+			id, status.RaftState, status.GetTerm(), nodes[id].lastIndex())
 	}
 }
 
 func start(id uint64) {
 	disk := raft.NewMemoryStorage()
 	must(disk.ApplySnapshot(&pb.Snapshot{Metadata: &pb.SnapshotMetadata{
-		Index: new(uint64(1)), Term: new(uint64(1)), ConfState: &pb.ConfState{Voters: []uint64{1, 2, 3}, AutoLeave: new(bool)},
+		Index: new(uint64(1)), Term: new(uint64(1)),
+		ConfState: &pb.ConfState{Voters: []uint64{1, 2, 3}, AutoLeave: new(bool)},
 	}}))
 	must(disk.SetHardState(&pb.HardState{Term: new(uint64(1)), Commit: new(uint64(1))}))
 	raw, err := raft.NewRawNode(&raft.Config{
-		ID: id, ElectionTick: 10, HeartbeatTick: 1, Storage: disk, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 16, PreVote: preVote,
+		ID: id, ElectionTick: 10, HeartbeatTick: 1, Storage: disk, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 16,
+		PreVote: preVote,
 	})
 	must(err)
 	nodes[id] = &node{RawNode: raw, disk: disk, isUp: true}

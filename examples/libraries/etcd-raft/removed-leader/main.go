@@ -37,7 +37,8 @@ func main() {
 	run(1)
 	fmt.Println("Node 1 leads a cluster of its own. It shall be replaced by node 2, while a client writes.")
 	must(nodes[1].ProposeConfChange(&pb.ConfChangeV2{Changes: []*pb.ConfChangeSingle{
-		{Type: pb.ConfChangeAddNode.Enum(), NodeId: new(uint64(2))}, {Type: pb.ConfChangeRemoveNode.Enum(), NodeId: new(uint64(1))},
+		{Type: pb.ConfChangeAddNode.Enum(), NodeId: new(uint64(2))},
+		{Type: pb.ConfChangeRemoveNode.Enum(), NodeId: new(uint64(1))},
 	}}))
 	run(10_000)
 	fmt.Println("After 10,000 ticks:")
@@ -51,11 +52,13 @@ func main() {
 func start(id uint64) {
 	disk := raft.NewMemoryStorage()
 	must(disk.ApplySnapshot(&pb.Snapshot{Metadata: &pb.SnapshotMetadata{
-		Index: new(uint64(1)), Term: new(uint64(1)), ConfState: &pb.ConfState{Voters: []uint64{1}, AutoLeave: new(bool)},
+		Index: new(uint64(1)), Term: new(uint64(1)),
+		ConfState: &pb.ConfState{Voters: []uint64{1}, AutoLeave: new(bool)},
 	}}))
 	must(disk.SetHardState(&pb.HardState{Term: new(uint64(1)), Commit: new(uint64(1))}))
 	raw, err := raft.NewRawNode(&raft.Config{
-		ID: id, ElectionTick: 10, HeartbeatTick: 1, Storage: disk, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 16, StepDownOnRemoval: !stay,
+		ID: id, ElectionTick: 10, HeartbeatTick: 1, Storage: disk, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 16,
+		StepDownOnRemoval: !stay,
 	})
 	must(err)
 	nodes[id] = &node{RawNode: raw, disk: disk}

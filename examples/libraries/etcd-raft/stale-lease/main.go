@@ -48,7 +48,8 @@ func main() {
 	for id := uint64(1); id <= 3; id++ {
 		disk := raft.NewMemoryStorage()
 		must(disk.ApplySnapshot(&pb.Snapshot{Metadata: &pb.SnapshotMetadata{
-			Index: new(uint64(1)), Term: new(uint64(1)), ConfState: &pb.ConfState{Voters: []uint64{1, 2, 3}, AutoLeave: new(bool)},
+			Index: new(uint64(1)), Term: new(uint64(1)),
+			ConfState: &pb.ConfState{Voters: []uint64{1, 2, 3}, AutoLeave: new(bool)},
 		}}))
 		must(disk.SetHardState(&pb.HardState{Term: new(uint64(1)), Commit: new(uint64(1))}))
 		start(id, disk)
@@ -78,7 +79,8 @@ func main() {
 	}
 	run()
 	committed := nodes[2].BasicStatus().GetCommit()
-	fmt.Printf("Node 2 is %v of term %d, and has committed index %d.\n", nodes[2].BasicStatus().RaftState, nodes[2].BasicStatus().GetTerm(), committed)
+	fmt.Printf("Node 2 is %v of term %d, and has committed index %d.\n",
+		nodes[2].BasicStatus().RaftState, nodes[2].BasicStatus().GetTerm(), committed)
 
 	nodes[1].ReadIndex([]byte("a read"))
 	run()
@@ -92,7 +94,8 @@ func main() {
 
 func start(id uint64, disk *raft.MemoryStorage) {
 	raw, err := raft.NewRawNode(&raft.Config{
-		ID: id, ElectionTick: electionTick, HeartbeatTick: 1, Storage: disk, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 16,
+		ID: id, ElectionTick: electionTick, HeartbeatTick: 1, Storage: disk,
+		MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 16,
 		CheckQuorum: true, ReadOnlyOption: raft.ReadOnlyLeaseBased,
 	})
 	must(err)

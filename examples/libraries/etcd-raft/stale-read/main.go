@@ -17,7 +17,8 @@ func main() {
 	raft.SetLogger(&raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)})
 	storage := raft.NewMemoryStorage()
 	must(storage.ApplySnapshot(&pb.Snapshot{Metadata: &pb.SnapshotMetadata{
-		Index: new(uint64(1)), Term: new(uint64(1)), ConfState: &pb.ConfState{Voters: []uint64{1}, AutoLeave: new(bool)},
+		Index: new(uint64(1)), Term: new(uint64(1)),
+		ConfState: &pb.ConfState{Voters: []uint64{1}, AutoLeave: new(bool)},
 	}}))
 
 	node := start(storage)

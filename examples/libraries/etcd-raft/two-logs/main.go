@@ -34,7 +34,8 @@ func main() {
 	for id := uint64(1); id <= 3; id++ {
 		disk := raft.NewMemoryStorage()
 		must(disk.ApplySnapshot(&pb.Snapshot{Metadata: &pb.SnapshotMetadata{
-			Index: new(uint64(1)), Term: new(uint64(1)), ConfState: &pb.ConfState{Voters: []uint64{1, 2, 3}, AutoLeave: new(bool)},
+			Index: new(uint64(1)), Term: new(uint64(1)),
+			ConfState: &pb.ConfState{Voters: []uint64{1, 2, 3}, AutoLeave: new(bool)},
 		}}))
 		must(disk.SetHardState(&pb.HardState{Term: new(uint64(1)), Commit: new(uint64(1))}))
 		start(id, disk)
@@ -48,7 +49,8 @@ func main() {
 
 	start(1, nodes[1].disk)
 	partitioned = 0
-	fmt.Printf("Node 1 crashes. It restarts in term %d, and the last index on its disk is %d.\n", nodes[1].BasicStatus().GetTerm(), nodes[1].lastIndex())
+	fmt.Printf("Node 1 crashes. It restarts in term %d, and the last index on its disk is %d.\n",
+		nodes[1].BasicStatus().GetTerm(), nodes[1].lastIndex())
 
 	lead()
 	must(nodes[1].Propose([]byte("B")))
@@ -62,7 +64,8 @@ func main() {
 // Starts a node with the contents of its disk. Unfinished writes are lost.
 func start(id uint64, disk *raft.MemoryStorage) {
 	raw, err := raft.NewRawNode(&raft.Config{
-		ID: id, ElectionTick: 10, HeartbeatTick: 1, Storage: disk, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 16, AsyncStorageWrites: true,
+		ID: id, ElectionTick: 10, HeartbeatTick: 1, Storage: disk, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 16,
+		AsyncStorageWrites: true,
 	})
 	must(err)
 	nodes[id] = &node{RawNode: raw, disk: disk, applied: map[uint64]string{}}
@@ -125,7 +128,8 @@ func (n *node) write() bool {
 	}
 	write := n.writes[0]
 	n.writes = n.writes[1:]
-	if state := (&pb.HardState{Term: write.Term, Vote: write.Vote, Commit: write.Commit}); !raft.IsEmptyHardState(state) {
+	state := &pb.HardState{Term: write.Term, Vote: write.Vote, Commit: write.Commit}
+	if !raft.IsEmptyHardState(state) {
 		must(n.disk.SetHardState(state))
 	}
 	must(n.disk.Append(write.GetEntries()))

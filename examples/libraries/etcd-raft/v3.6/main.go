@@ -63,7 +63,8 @@ func start(host *whitewater.Host, s whitewater.Start) whitewater.Node {
 	var err error
 	n.raft, err = raft.NewRawNode(&raft.Config{
 		ID: uint64(s.ID), ElectionTick: s.ElectionTicks, HeartbeatTick: s.HeartbeatTicks, Storage: n,
-		MaxSizePerMsg: uint64(s.MaxBatchBytes), MaxInflightMsgs: s.MaxInFlight, PreVote: s.PreVote, CheckQuorum: s.CheckQuorum,
+		MaxSizePerMsg: uint64(s.MaxBatchBytes), MaxInflightMsgs: s.MaxInFlight,
+		PreVote: s.PreVote, CheckQuorum: s.CheckQuorum,
 	})
 	must(err)
 	n.proceed()
@@ -83,7 +84,9 @@ var roles = map[raft.StateType]whitewater.Role{
 
 func (n *node) Status() whitewater.Status {
 	s := n.raft.BasicStatus()
-	return whitewater.Status{Term: s.Term, Vote: uint32(s.Vote), Role: roles[s.RaftState], Leader: uint32(s.Lead), Commit: s.Commit}
+	return whitewater.Status{
+		Term: s.Term, Vote: uint32(s.Vote), Role: roles[s.RaftState], Leader: uint32(s.Lead), Commit: s.Commit,
+	}
 }
 
 func (n *node) do(act func() error) error {
@@ -150,7 +153,8 @@ var types = map[pb.MessageType]whitewater.MessageType{
 	pb.MsgHeartbeat: whitewater.Heartbeat, pb.MsgHeartbeatResp: whitewater.HeartbeatReply,
 	pb.MsgVote: whitewater.RequestVote, pb.MsgVoteResp: whitewater.RequestVoteReply,
 	pb.MsgPreVote: whitewater.RequestPreVote, pb.MsgPreVoteResp: whitewater.RequestPreVoteReply,
-	pb.MsgTimeoutNow: whitewater.TimeoutNow, pb.MsgReadIndex: whitewater.ReadIndex, pb.MsgReadIndexResp: whitewater.ReadIndexReply,
+	pb.MsgTimeoutNow: whitewater.TimeoutNow,
+	pb.MsgReadIndex:  whitewater.ReadIndex, pb.MsgReadIndexResp: whitewater.ReadIndexReply,
 }
 
 func (n *node) send(message pb.Message) {

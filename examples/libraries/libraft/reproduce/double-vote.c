@@ -13,7 +13,9 @@
 
 static void print_leaders(void) {
   for (raft_id id = 1; id <= NODES; id++) {
-    if (raft_state(&nodes[id].raft) == RAFT_LEADER) printf("  Node %d leads in term %d.\n", (int)id, (int)nodes[id].term);
+    if (raft_state(&nodes[id].raft) == RAFT_LEADER) {
+      printf("  Node %d leads in term %d.\n", (int)id, (int)nodes[id].term);
+    }
   }
 }
 
@@ -40,7 +42,8 @@ int main(void) {
   exchange(1, 3);
   print_leaders();
 
-  puts("The network fails: messages from node 1 to node 2 are lost, and all others are slow. Node 2 starts an election.");
+  puts("The network fails: messages from node 1 to node 2 are lost, and all others are slow. "
+       "Node 2 starts an election.");
   wait_ms(1900);
   puts("Node 1 transfers its leadership to node 3, which starts an election too.");
   struct raft_transfer transfer;

@@ -57,8 +57,8 @@ static struct raft_entry *copy_entries(const struct raft_entry *from, unsigned c
 
 static int io_init(struct raft_io *io, raft_id id, const char *address) { return (void)io, (void)id, (void)address, 0; }
 
-static int io_load(struct raft_io *io, raft_term *term, raft_id *vote, struct raft_snapshot **snapshot, raft_index *first,
-                   struct raft_entry *entries[], size_t *count) {
+static int io_load(struct raft_io *io, raft_term *term, raft_id *vote, struct raft_snapshot **snapshot,
+                   raft_index *first, struct raft_entry *entries[], size_t *count) {
   const struct node *node = io->impl;
   *term = node->term, *vote = node->vote, *snapshot = NULL, *first = 1, *count = node->length;
   *entries = copy_entries(node->log, node->length);
@@ -83,8 +83,8 @@ static int io_set_vote(struct raft_io *io, raft_id vote) {
   return 0;
 }
 
-static int io_append(struct raft_io *io, struct raft_io_append *request, const struct raft_entry entries[], unsigned count,
-                     raft_io_append_cb appended) {
+static int io_append(struct raft_io *io, struct raft_io_append *request, const struct raft_entry entries[],
+                     unsigned count, raft_io_append_cb appended) {
   struct node *node = io->impl;
   struct raft_entry *copy = copy_entries(entries, count);
   assert(node->length + count <= sizeof node->log / sizeof *node->log);
@@ -96,7 +96,8 @@ static int io_append(struct raft_io *io, struct raft_io_append *request, const s
   return 0;
 }
 
-static int io_send(struct raft_io *io, struct raft_io_send *request, const struct raft_message *message, raft_io_send_cb sent) {
+static int io_send(struct raft_io *io, struct raft_io_send *request, const struct raft_message *message,
+                   raft_io_send_cb sent) {
   const raft_id from = ((struct node *)io->impl)->raft.id;
   assert(network_length < sizeof network / sizeof *network);
   network[network_length].from = from;
