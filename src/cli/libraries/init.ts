@@ -53,7 +53,7 @@ const SKELETONS: { readonly [language in Language]: Skeleton } = {
   },
   go: {
     example: 'etcd-raft',
-    files: ['main.go', 'members.go', 'go.mod', 'go.sum', 'v3.6', 'build.sh', 'patched.diff', 'known'],
+    files: ['main.go', 'members.go', 'go.mod', 'go.sum', 'v3.6', 'build.sh', 'patched.edits', 'known'],
     support: { from: 'go', to: './whitewater' },
     build: 'sh build.sh',
     system: 'libetcdraft.so',
