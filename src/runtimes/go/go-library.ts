@@ -5,17 +5,22 @@
  * output: the status of the node, and everything that the node has requested since the last answer.
  */
 import { present } from '../../base/assert.ts';
+import { Stream } from '../../base/random.ts';
 import type { Micros } from '../../protocol.ts';
 import { goProgram } from './go-program.ts';
 import type { Process, Program } from '../program.ts';
 import { type Answered, type Channel, LibraryFailure, LoadFailure } from '../binary-interface/channel.ts';
 import { firstLines } from '../binary-interface/first-lines.ts';
-import { NodeMachine } from './node-machine.ts';
+import { LIBRARY_EPOCH_NS, type MachineClock, type MachineOwner, VirtualMachine } from '../machine.ts';
 import { EFFECT, EVENT, PLACE } from '../binary-interface/wire.ts';
 
 /** Before each request. */
 const LENGTH_BYTES = 4;
 const ASK_FOR_ANSWER = new Uint8Array(LENGTH_BYTES);
+const CLOCK: MachineClock = { epochNs: LIBRARY_EPOCH_NS, stepNs: 1, firstStepNs: 1 };
+/** The maximum length of what is kept of the error output in one event. */
+const KEPT_CHARACTERS = 4000;
+const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
 export class GoLibrary implements Channel {
   /** Nodes do not share anything, so the others remain when one fails. */
@@ -51,25 +56,35 @@ export class GoLibrary implements Channel {
     if (event === EVENT.start)
       this.nodes.set(number, new GoNode(this.program, nowUs, header.getUint32(PLACE.seed, true)));
     const node = present(this.nodes.get(number), 'the node is running');
-    node.machine.advance(nowUs);
+    node.machine.setTime(nowUs);
     return event === EVENT.wake ? node.wake() : node.handle(bytes);
   }
 }
 
-class GoNode {
-  readonly machine: NodeMachine;
+/** The simulator stores what a crash must not lose, so the machine has no disk. */
+class GoNode implements MachineOwner {
+  readonly machine: VirtualMachine;
   private readonly process: Process;
   /** The simulator wakes the node at this time. */
   private wakeAtUs: Micros = Infinity;
+  /** The last write to the standard output in this event. */
+  private lastOutput: Uint8Array | null = null;
+  /** What the process has written to its error output in this event. */
+  private errors = '';
 
   constructor(program: Program, nowUs: Micros, seed: number) {
-    this.machine = new NodeMachine(nowUs, seed);
+    const stream = new Stream(`process/${seed}`);
+    this.machine = new VirtualMachine(
+      { clock: CLOCK, random: () => stream.next(), environment: { WHITEWATER: '1' } },
+      this,
+    );
+    this.machine.setTime(nowUs);
     this.process = program.start(this.machine);
     this.checkIsRunning();
   }
 
   handle(request: Uint8Array): Answered {
-    this.machine.begin();
+    this.forgetOutput();
     const frame = new Uint8Array(LENGTH_BYTES + request.length);
     new DataView(frame.buffer).setUint32(0, request.length, true);
     frame.set(request, LENGTH_BYTES);
@@ -78,7 +93,7 @@ class GoNode {
   }
 
   wake(): Answered {
-    this.machine.begin();
+    this.forgetOutput();
     this.wakeAtUs = Infinity;
     this.process.wake();
     return this.answered(true);
@@ -88,11 +103,21 @@ class GoNode {
     this.process.stop?.();
   }
 
+  print(stream: 1 | 2, bytes: Uint8Array): void {
+    if (stream === 1) this.lastOutput = bytes.slice();
+    else if (this.errors.length < KEPT_CHARACTERS) this.errors += decoder.decode(bytes);
+  }
+
+  private forgetOutput(): void {
+    this.lastOutput = null;
+    this.errors = '';
+  }
+
   private answered(canWake: boolean): Answered {
     this.checkIsRunning();
     this.process.read(ASK_FOR_ANSWER);
     this.checkIsRunning();
-    const bytes = this.machine.lastOutput;
+    const bytes = this.lastOutput;
     if (bytes === null) throw new LibraryFailure('it does not answer; does its function main call whitewater.Serve?');
     const { wakeAtUs } = this.process;
     if (!canWake || wakeAtUs === this.wakeAtUs || wakeAtUs === Infinity) return { bytes, length: bytes.length };
@@ -103,7 +128,7 @@ class GoNode {
   private checkIsRunning(): void {
     const { exitCode } = this.process;
     if (exitCode === null) return;
-    const printed = firstLines(this.machine.printed);
+    const printed = firstLines(this.errors);
     const reason = exitCode === 0 && printed === '' ? 'does its function main call whitewater.Serve?' : printed;
     throw new LibraryFailure(`its program ended with exit code ${exitCode}${reason === '' ? '' : `: ${reason}`}`);
   }

@@ -4,8 +4,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { assert } from '../../../base/assert.ts';
-import { MemoryFiles } from '../../../runtimes/files/memory-files.ts';
-import type { Machine } from '../../../runtimes/program.ts';
+import { LIBRARY_EPOCH_NS, type MachineClock, type MachineOwner, VirtualMachine } from '../../../runtimes/machine.ts';
 import type { LibraryHost, LibraryNode, RaftLibrary } from '../library.ts';
 import type { NodeHost } from '../../../runtimes/javascript/guest/node-host.ts';
 import type { Image } from '../../../runtimes/javascript/image.ts';
@@ -25,26 +24,27 @@ export async function onVirtualTime(module: URL | string): Promise<RaftLibrary['
   return (host) => startNode(image, host);
 }
 
-const WALL_START_NS = 1_700_000_000_000_000_000n;
-/** The clock advances with each look at it, so that a loop that waits for a time ends. */
-const LOOK_NS = 100;
+const CLOCK: MachineClock = { epochNs: LIBRARY_EPOCH_NS, stepNs: 100, firstStepNs: 0 };
 
 function startNode(image: Image, host: LibraryHost): LibraryNode {
-  const machine = new NodeMachine(host);
+  const log = new NodeLog(host);
+  const machine = new VirtualMachine({ clock: CLOCK, random: () => Math.floor(host.random() * 2 ** 32) }, log);
+  machine.setTime(host.now());
   const process = new VirtualProcess(image, machine, true);
   let wakeAtUs = Infinity;
   const enter = <T>(body: () => T): T => {
+    machine.setTime(host.now());
     const result = process.during(body);
-    if (machine.failure !== null) throw machine.failure;
+    if (log.failure !== null) throw log.failure;
     if (process.exitCode !== null)
-      throw new Error(machine.lastLines() || `the library ended its process with the code ${process.exitCode}`);
+      throw new Error(log.lastError || `the library ended its process with the code ${process.exitCode}`);
     if (process.wakeAtUs !== wakeAtUs) {
       wakeAtUs = process.wakeAtUs;
       if (wakeAtUs !== Infinity) host.wakeAt(wakeAtUs);
     }
     return result;
   };
-  const node = enter(() => process.guest.startNode(outsideOf(host, machine, enter)));
+  const node = enter(() => process.guest.startNode(outsideOf(host, log, enter)));
   const methods = node.methods.map(
     (name) =>
       [
@@ -66,7 +66,7 @@ function startNode(image: Image, host: LibraryHost): LibraryNode {
   return made;
 }
 
-function outsideOf(host: LibraryHost, machine: NodeMachine, enter: (body: () => void) => void): NodeHost {
+function outsideOf(host: LibraryHost, log: NodeLog, enter: (body: () => void) => void): NodeHost {
   const { id, voters, members, settings, disk, seed } = host;
   return {
     values: JSON.stringify({ id, voters, members, settings, disk, seed }),
@@ -75,22 +75,11 @@ function outsideOf(host: LibraryHost, machine: NodeMachine, enter: (body: () => 
     request: (method, given, done) => {
       const values = parsedList(given);
       const call: unknown = Reflect.get(host, method);
+      const callbacks = done === undefined ? [] : [() => enter(done)];
       try {
-        if (typeof call === 'function')
-          Reflect.apply(
-            call,
-            host,
-            done === undefined
-              ? values
-              : [
-                  ...values,
-                  () => {
-                    enter(done);
-                  },
-                ],
-          );
+        if (typeof call === 'function') Reflect.apply(call, host, [...values, ...callbacks]);
       } catch (error) {
-        machine.fail(error);
+        log.fail(error);
         throw error;
       }
     },
@@ -107,52 +96,25 @@ function isNode(value: unknown): value is LibraryNode {
   return typeof value === 'object' && value !== null;
 }
 
-/** The machine of a node: what the library prints becomes notes in the reports, and its files are empty. */
-class NodeMachine implements Machine {
-  readonly args = [];
-  readonly environment = {};
-  readonly files = new MemoryFiles([]);
-  private readonly host: LibraryHost;
+/** Turns what the library prints into notes in the reports, and keeps the reasons why a node can fail. */
+class NodeLog implements MachineOwner {
   /** The first error of the host, such as that of a wrong call. The library may handle it, or lose it in a promise. */
   failure: Error | null = null;
-  private nowNs = 0;
-  private errors = '';
+  /** What was written to the error output last, such as the reason why the process ended. */
+  lastError = '';
+  private readonly host: LibraryHost;
 
   constructor(host: LibraryHost) {
     this.host = host;
   }
 
-  monotonicNs(): number {
-    this.nowNs = Math.max(this.nowNs + LOOK_NS, 1000 * this.host.now());
-    return this.nowNs;
-  }
-
-  wallNs(): bigint {
-    return WALL_START_NS + BigInt(this.monotonicNs());
-  }
-
-  random(): number {
-    return Math.floor(this.host.random() * 2 ** 32);
-  }
-
   print(stream: 1 | 2, bytes: Uint8Array): void {
     const text = Buffer.from(bytes).toString().trimEnd();
-    if (stream === 2) this.errors = text;
+    if (stream === 2) this.lastError = text;
     this.host.note(text);
   }
 
   fail(error: unknown): void {
     this.failure ??= error instanceof Error ? error : new Error(String(error));
-  }
-
-  sync(done: () => void): void {
-    done();
-  }
-
-  syncAndWait(): void {}
-
-  /** What was written to the error output last, such as the reason why the process ended. */
-  lastLines(): string {
-    return this.errors;
   }
 }

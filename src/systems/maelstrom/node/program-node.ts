@@ -3,7 +3,7 @@
  * becomes a message, an answer to a client, or a mistake.
  */
 import type { FileRecord } from '../../../runtimes/files/files.ts';
-import { type MachineOwner, VirtualMachine } from '../../../runtimes/machine.ts';
+import type { MachineOwner, VirtualMachine } from '../../../runtimes/machine.ts';
 import type { Process, Program } from '../../../runtimes/program.ts';
 import { ProgramError } from '../../../runtimes/program.ts';
 import type { BootContext, Damaged, Micros, NodeId } from '../../../protocol.ts';
@@ -15,6 +15,7 @@ import { LineReader } from './line-reader.ts';
 import { type Mistake, quoted } from './mistake.ts';
 import { clientName, nodeName } from '../names.ts';
 import { NodeEffects } from './node-effects.ts';
+import { nodeMachine } from './node-machine.ts';
 import { NodeTimers } from './node-timers.ts';
 import { lineOf } from './protocol-message.ts';
 import type {
@@ -56,10 +57,7 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
     this.id = id;
     this.first = new FirstMessages(settings, id, nodes);
     this.interpreter = new Interpreter(id, nodes, settings);
-    this.machine = new VirtualMachine(
-      { args: [], durable: recovered.filter(isIntact), seed: context.drawSeed?.() ?? 0 },
-      this,
-    );
+    this.machine = nodeMachine(recovered.filter(isIntact), context.drawSeed?.() ?? 0, this);
     this.machine.setTime(nowUs, wallUs);
     this.process = program.start(this.machine);
     this.next.push(...this.first.start());
