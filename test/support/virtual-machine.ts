@@ -71,11 +71,23 @@ export class TestMachine implements Machine {
 
   /** Runs the process until this time. */
   runUntil(process: Process, ms: number): void {
-    while (process.exitCode === null && process.wakeAtUs <= 1000 * ms) {
-      this.nowNs = Math.max(this.nowNs, 1000 * process.wakeAtUs);
-      process.wake();
-    }
+    while (process.exitCode === null && process.wakeAtUs <= 1000 * ms) this.wake(process);
     this.nowNs = Math.max(this.nowNs, 1e6 * ms);
+  }
+
+  /** Runs the process for this time, or until it ends. Every sync takes no time. */
+  runFor(process: Process, ms: number): void {
+    const endUs = this.nowNs / 1000 + ms * 1000;
+    while (process.exitCode === null && (this.synced.length > 0 || process.wakeAtUs <= endUs)) {
+      const done = this.synced.shift();
+      if (done === undefined) this.wake(process);
+      else done();
+    }
+  }
+
+  private wake(process: Process): void {
+    this.nowNs = Math.max(this.nowNs, 1000 * process.wakeAtUs);
+    process.wake();
   }
 }
 
@@ -94,4 +106,15 @@ export function runProgram(
   process.read(null);
   machine.runUntil(process, 60_000);
   return { machine, exitCode: process.exitCode };
+}
+
+/** Runs a program that ends by itself, without input. */
+export function completed(
+  program: Program,
+  machine: TestMachine,
+): { readonly exitCode: number | null; readonly output: string; readonly errors: string } {
+  const process = program.start(machine);
+  process.read(null);
+  machine.runFor(process, 60_000);
+  return { exitCode: process.exitCode, output: machine.output, errors: machine.errors };
 }

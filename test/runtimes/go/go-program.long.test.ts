@@ -9,7 +9,7 @@ import { type Program, ProgramError } from '../../../src/runtimes/program.ts';
 import { folder } from '../../support/folder.ts';
 import { builtIn } from '../../support/go-build.ts';
 import { build, has } from '../../support/tools.ts';
-import { completed, runFor, TestMachine } from '../virtual-machine.ts';
+import { completed, TestMachine } from '../../support/virtual-machine.ts';
 
 const fixtures = join(import.meta.dirname, 'fixtures');
 
@@ -30,7 +30,7 @@ describe.runIf(has('go'))('with the Go compiler,', () => {
   const run = (part: string, seed = 1) =>
     completed(everything, new TestMachine({ seed, args: [part, 'more'], environment: { COLOR: 'red' } }));
 
-  test('a program sees the arguments, the environment and the time of its machine, and logs to the error output', () => {
+  test('a program sees the arguments, the environment and the time of its machine, and can log errors', () => {
     expect(run('words')).toEqual({
       exitCode: 0,
       output: '[words more] red 2023-11-14T22:13:20Z\n',
@@ -67,9 +67,9 @@ describe.runIf(has('go'))('with the Go compiler,', () => {
     const outputs = ['randomness', 'files', 'panic', 'sleepers', 'randomness', 'exit', 'randomness'].map((part) => {
       const machine = new TestMachine({ args: [part] });
       const process = program.start(machine);
-      runFor(process, machine, 60_000);
+      machine.runFor(process, 60_000);
       process.stop?.();
-      return part === 'randomness' ? machine.printed[1] : run(part).output === machine.printed[1];
+      return part === 'randomness' ? machine.output : run(part).output === machine.output;
     });
     const expected = run('randomness').output;
     expect(outputs).toEqual([expected, true, true, true, expected, true, expected]);
@@ -85,9 +85,9 @@ describe.runIf(has('go'))('with the Go compiler,', () => {
     const machine = new TestMachine({ args: ['files'] });
     const process = everything.start(machine);
     process.stop?.();
-    machine.syncs.pop()?.();
+    machine.synced.pop()?.();
     process.wake();
-    expect({ ...machine.printed, wakeAtUs: process.wakeAtUs }).toEqual({ 1: '', 2: '', wakeAtUs: Infinity });
+    expect([machine.output, machine.errors, process.wakeAtUs]).toEqual(['', '', Infinity]);
   });
 
   test.each([
@@ -123,14 +123,14 @@ describe.runIf(has('go'))('with the Go compiler,', () => {
   test('a sync lasts until the machine says so, and other goroutines continue', () => {
     const machine = new TestMachine({ args: ['files'] });
     const process = everything.start(machine);
-    expect({ syncs: machine.syncs.length, exitCode: process.exitCode, output: machine.printed[1] }).toEqual({
+    expect({ syncs: machine.synced.length, exitCode: process.exitCode, output: machine.output }).toEqual({
       syncs: 1,
       exitCode: null,
       output: '',
     });
-    machine.syncs.pop()?.();
-    expect(machine.syncs).toHaveLength(1);
-    machine.syncs.pop()?.();
+    machine.synced.pop()?.();
+    expect(machine.synced).toHaveLength(1);
+    machine.synced.pop()?.();
     expect(process.exitCode).toBe(0);
   });
 
@@ -157,9 +157,9 @@ describe.runIf(has('go'))('with the Go compiler,', () => {
   test('a program can panic while it waits for input', () => {
     const machine = new TestMachine({ args: ['background'] });
     const process = everything.start(machine);
-    runFor(process, machine, 2000);
+    machine.runFor(process, 2000);
     expect(process.exitCode).toBe(2);
-    expect(machine.printed[2]).toMatch(/^panic: out of time\n\ngoroutine \d+ \[running\]:\n/);
+    expect(machine.errors).toMatch(/^panic: out of time\n\ngoroutine \d+ \[running\]:\n/);
   });
 
   test('a machine can end a process with an exception, and others continue', () => {
@@ -183,9 +183,9 @@ describe.runIf(has('go'))('with the Go compiler,', () => {
     ask({ type: 'slow', msg_id: 2, message: 50 });
     ask({ type: 'slow', msg_id: 3, message: 20 });
     ask({ type: 'broadcast', msg_id: 4, message: 7 });
-    runFor(process, machine, 100);
+    machine.runFor(process, 100);
     expect(
-      machine.printed[1]
+      machine.output
         .trim()
         .split('\n')
         .map((line): unknown => JSON.parse(line)),
@@ -225,8 +225,8 @@ function outputOfStacks(program: Program): string {
   const process = program.start(machine);
   for (let line = 0; line < 1000; line++) {
     process.read(encoder.encode(`line ${line % 100}\n`));
-    if (line % 3 === 0) runFor(process, machine, 2);
+    if (line % 3 === 0) machine.runFor(process, 2);
   }
   process.read(null);
-  return machine.printed[1];
+  return machine.output;
 }
