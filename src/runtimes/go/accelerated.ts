@@ -1,8 +1,8 @@
 /** Changes a Go program so that it does the same in less time. */
-import { directCalls } from './direct-calls.ts';
-import { largeStacks } from './large-stacks.ts';
-import { reusableMemory } from './reusable-memory.ts';
-import { functionNumbers, importedFunctions, sectionsOf, tableStart, withInstructions } from './wasm-format.ts';
+import { directCalls } from './patches/direct-calls.ts';
+import { largeStacks } from './patches/large-stacks.ts';
+import { reusableMemory } from './patches/reusable-memory.ts';
+import { functionNumbers, importedFunctions, sectionsOf, tableStart, withInstructions } from './patches/wasm-format.ts';
 
 /** Files that are no Go programs, or lack the names of their functions, are returned as they are. */
 export function accelerated(module: Uint8Array): Uint8Array {

@@ -4,7 +4,7 @@
  */
 import { FileError, type Files } from '../files/files.ts';
 import type { Machine } from '../program.ts';
-import { OPERATION, OUTCOME } from './direct-calls.ts';
+import { OPERATION, OUTCOME } from './patches/direct-calls.ts';
 import type { GoMemory } from './go-memory.ts';
 import type { StandardInput } from './standard-input.ts';
 

@@ -4,7 +4,7 @@
  */
 import { assert } from '../../base/assert.ts';
 import { GoMemory } from './go-memory.ts';
-import { PAGE_BYTES, VISIBLE_PAGES } from './reusable-memory.ts';
+import { PAGE_BYTES, VISIBLE_PAGES } from './patches/reusable-memory.ts';
 import type { ImportedFunction } from './value-functions.ts';
 
 /** Usually, not more nodes than this stop at the same time. */
