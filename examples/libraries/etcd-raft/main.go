@@ -22,19 +22,19 @@ func init() {
 		Features: whitewater.Reads | whitewater.Leases | whitewater.Campaign | whitewater.Transfer |
 			whitewater.Snapshots | whitewater.Membership | whitewater.JointChanges,
 	})
-	rand.Reader = luck{}
+	rand.Reader = timeoutSource{}
 }
 
 func main() {}
 
 // The library draws election timeouts from crypto/rand.Reader, which is a variable. They must come from the host
 // instead.
-type luck struct{}
+type timeoutSource struct{}
 
 var acting *node
 
 // Read returns numbers below the election timeout, because the library would draw again if it got a higher one.
-func (luck) Read(bytes []byte) (int, error) {
+func (timeoutSource) Read(bytes []byte) (int, error) {
 	for i := range bytes {
 		bytes[i] = byte(acting.host.Uint64() >> 32 * uint64(acting.electionTick) >> 32)
 	}
@@ -140,8 +140,8 @@ func (n *node) Tick() {
 	})
 }
 
-// The library waits until it is told what became of a snapshot. Nobody knows that here, so after a while it counts as
-// lost.
+// The library waits for a report on each snapshot that it has sent. The adapter can't know whether one has arrived,
+// so it reports a failure after an election timeout.
 func (n *node) giveUpSnapshots() {
 	for _, to := range slices.Sorted(maps.Keys(n.snapshots)) {
 		if n.snapshots[to]++; n.snapshots[to] > n.electionTick {

@@ -1,5 +1,5 @@
 // hashicorp/raft, which Consul, Nomad and Vault use. The library has goroutines and timers of its own, so each node is
-// a program on a virtual machine. This file starts a node and tells what it does. It has the network in transport.go
+// a program on a virtual machine. This file starts a node and reports its state. It has the network in transport.go
 // and the disk in stores.go.
 package main
 

@@ -33,9 +33,9 @@ var (
 
 // The library draws election timeouts from crypto/rand.Reader. With these numbers, they are so long that no node times
 // out.
-type luck struct{}
+type timeoutSource struct{}
 
-func (luck) Read(bytes []byte) (int, error) {
+func (timeoutSource) Read(bytes []byte) (int, error) {
 	for i := range bytes {
 		bytes[i] = electionTick - 1
 	}
@@ -43,7 +43,7 @@ func (luck) Read(bytes []byte) (int, error) {
 }
 
 func main() {
-	rand.Reader = luck{}
+	rand.Reader = timeoutSource{}
 	raft.SetLogger(&raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)})
 	for id := uint64(1); id <= 3; id++ {
 		disk := raft.NewMemoryStorage()

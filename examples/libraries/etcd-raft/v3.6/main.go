@@ -18,7 +18,7 @@ func init() {
 	whitewater.Export(whitewater.Library{
 		Name: "etcd-raft-v3-6", Start: start, Features: whitewater.Reads | whitewater.Campaign | whitewater.Transfer,
 	})
-	rand.Reader = luck{}
+	rand.Reader = timeoutSource{}
 	raft.SetLogger(&raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)})
 }
 
@@ -26,12 +26,12 @@ func main() {}
 
 // The library draws election timeouts from crypto/rand.Reader, which is a variable. They must come from the host
 // instead.
-type luck struct{}
+type timeoutSource struct{}
 
 var acting *node
 
 // Read returns numbers below the election timeout, because the library would draw again if it got a higher one.
-func (luck) Read(bytes []byte) (int, error) {
+func (timeoutSource) Read(bytes []byte) (int, error) {
 	for i := range bytes {
 		bytes[i] = byte(acting.host.Uint64() >> 32 * uint64(acting.electionTick) >> 32)
 	}

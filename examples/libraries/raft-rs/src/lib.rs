@@ -126,8 +126,8 @@ impl RaftNode {
         }
     }
 
-    /// The library waits until it is told what became of a snapshot. Nobody knows that here, so after a while it counts
-    /// as lost.
+    /// The library waits for a report on each snapshot that it has sent. The adapter can't know whether one has
+    /// arrived, so it reports a failure after an election timeout.
     fn give_up_snapshots(&mut self) {
         let (raft, limit) = (&mut self.raft, self.election_ticks);
         self.snapshots.retain(|to, ticks| {
