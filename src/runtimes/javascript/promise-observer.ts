@@ -1,6 +1,6 @@
 /**
  * Finds promises that settle while nothing waits for them, because Node.js ends a process if one of them was rejected.
- * Node.js itself would tell this only after a run, and to the simulator, as if the promise were its own.
+ * Node.js itself would report it only after a run, and to the simulator, as if the promise were its own.
  */
 import { promiseHooks } from 'node:v8';
 

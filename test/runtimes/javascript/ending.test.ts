@@ -28,7 +28,8 @@ it('`process.exit` ends a process at once, also in functions that handle errors'
     await ending(`
     const later = async () => { await null; await null; console.log('too late'); };
     async function main() {
-      try { await null; console.log('last'); process.exit(3); } catch { console.log('caught'); } finally { console.log('finally'); }
+      try { await null; console.log('last'); process.exit(3); }
+      catch { console.log('caught'); } finally { console.log('finally'); }
     }
     later(); main(); setTimeout(() => console.log('timer'), 1);`),
   ).toEqual({ exitCode: 3, output: 'last\n', errors: '' });

@@ -13,7 +13,8 @@ it('a program writes and reads files in each of the three forms', async () => {
     fs.appendFileSync('data/a', Buffer.from('two\\n'));
     await appendFile('data/a', 'three\\n');
     await rename('data/a', 'data/b');
-    console.log((await readFile('/data/b', 'utf8')).split('\\n').length, fs.readdirSync('data'), fs.existsSync('data/a'), fs.statSync('data/b').size);
+    console.log((await readFile('/data/b', 'utf8')).split('\\n').length, fs.readdirSync('data'),
+      fs.existsSync('data/a'), fs.statSync('data/b').size);
     const file = await open('data/b', 'r+');
     await file.write('ONE', 0);
     await file.close();

@@ -15,7 +15,8 @@ const READERS = {
   'a loop over readline in a function': `
     import * as readline from 'node:readline/promises';
     async function main() {
-      for await (const line of readline.createInterface({ input: process.stdin, crlfDelay: Infinity })) console.log('got ' + line);
+      for await (const line of readline.createInterface({ input: process.stdin, crlfDelay: Infinity }))
+        console.log('got ' + line);
     }
     main().then(() => console.log('over'));`,
   'the event `data`': `
@@ -38,7 +39,8 @@ const READERS = {
     process.stdin.setEncoding('utf8');
     process.stdin.on('readable', () => {
       let chunk;
-      while ((chunk = process.stdin.read()) !== null) for (const line of chunk.trimEnd().split('\\n')) console.log('got ' + line);
+      while ((chunk = process.stdin.read()) !== null)
+        for (const line of chunk.trimEnd().split('\\n')) console.log('got ' + line);
     });
     process.stdin.on('end', () => console.log('over'));`,
   'a loop over the standard input': `
@@ -53,7 +55,8 @@ const READERS = {
       for (const line of chunk.toString().trimEnd().split('\\n')) this.push(line);
       done();
     } });
-    await pipeline(process.stdin, lines, new Writable({ objectMode: true, write(line, _encoding, done) { console.log('got ' + line); done(); } }));
+    await pipeline(process.stdin, lines,
+      new Writable({ objectMode: true, write(line, _encoding, done) { console.log('got ' + line); done(); } }));
     console.log('over');`,
   'a pipe to the standard output': `
     import { Transform } from 'node:stream';

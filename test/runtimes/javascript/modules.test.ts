@@ -104,7 +104,8 @@ it('other modules behave as in Node.js', async () => {
     import os from 'node:os';
     import path from 'node:path';
     import util from 'node:util';
-    console.log(createHash('sha256').update('a').digest('hex').slice(0, 8), os.hostname(), path.join('a', '..', 'b'), util.format('%s %d', 'x', 5));
+    console.log(createHash('sha256').update('a').digest('hex').slice(0, 8), os.hostname(),
+      path.join('a', '..', 'b'), util.format('%s %d', 'x', 5));
     console.log(structuredClone(new Map([[1, { date: new Date(0) }]])));
     const emitter = new EventEmitter();
     setTimeout(() => { emitter.emit('x', 1); emitter.emit('x', 2); }, 1);
@@ -145,9 +146,12 @@ it('packages that write logs find what they need to start', async () => {
 });
 
 it('values are shown as in Node.js', async () => {
-  const values = `[{ a: 1, 'b-c': "it's", d: [1, [2, [3, [4]]]] }, [undefined, null, -0, 10n, Symbol('s')], new Set(['x']), new Map([['k', {}]]),
-    [, 1], { f() {}, g: class A {}, get h() { return 1; } }, Object.create(null), new Date(0), /x/g, new Uint8Array(3), { x: 'y'.repeat(70), z: 1 },
-    { src: 'c1', dest: 'n1', body: { type: 'broadcast_ok', msg_id: 1, in_reply_to: 2, messages: [1, 2, 3] } }, 'a', new (class B { c = 1; })()]`;
+  const values = `[{ a: 1, 'b-c': "it's", d: [1, [2, [3, [4]]]] }, [undefined, null, -0, 10n, Symbol('s')],
+    new Set(['x']), new Map([['k', {}]]),
+    [, 1], { f() {}, g: class A {}, get h() { return 1; } }, Object.create(null),
+    new Date(0), /x/g, new Uint8Array(3), { x: 'y'.repeat(70), z: 1 },
+    { src: 'c1', dest: 'n1', body: { type: 'broadcast_ok', msg_id: 1, in_reply_to: 2, messages: [1, 2, 3] } },
+    'a', new (class B { c = 1; })()]`;
   const expected: unknown = runInThisContext(values);
   const given = await printed(`for (const value of ${values}) console.log([value]);`);
   expect(given).toEqual((expected as unknown[]).flatMap((value) => inspect([value]).split('\n')));

@@ -15,7 +15,8 @@ it('callbacks run in the order of Node.js', async () => {
     setTimeout(() => console.log('timer 0'), 0);
     setImmediate(() => console.log('immediate'));
     process.nextTick(() => { console.log('tick'); Promise.resolve().then(() => console.log('promise of tick')); });
-    Promise.resolve().then(() => { console.log('promise'); process.nextTick(() => console.log('tick of promise')); }).then(() => console.log('next promise'));
+    Promise.resolve().then(() => { console.log('promise'); process.nextTick(() => console.log('tick of promise')); })
+      .then(() => console.log('next promise'));
     queueMicrotask(() => console.log('microtask'));
     (async () => { console.log('async'); await null; console.log('after await'); })();
     console.log('end of program');`,
@@ -91,9 +92,12 @@ it('a loop of `setImmediate` lets time pass', async () => {
 it('dates are in UTC', async () => {
   expect(
     await printed(`
-    console.log(new Date(2020, 0, 2, 3).toISOString(), new Date('2020-01-02T03:00:00').getTime() === Date.UTC(2020, 0, 2, 3));
-    console.log(Date.parse('Jan 2 2020 03:00') === Date.UTC(2020, 0, 2, 3), new Date(0).toLocaleTimeString('en-US', { hour12: false, hour: '2-digit' }).slice(0, 2) % 24);
-    console.log(String(new Date(0)), Intl.DateTimeFormat().resolvedOptions().timeZone, new Date(0).getHours(), new Date().getTimezoneOffset());`),
+    console.log(new Date(2020, 0, 2, 3).toISOString(),
+      new Date('2020-01-02T03:00:00').getTime() === Date.UTC(2020, 0, 2, 3));
+    console.log(Date.parse('Jan 2 2020 03:00') === Date.UTC(2020, 0, 2, 3),
+      new Date(0).toLocaleTimeString('en-US', { hour12: false, hour: '2-digit' }).slice(0, 2) % 24);
+    console.log(String(new Date(0)), Intl.DateTimeFormat().resolvedOptions().timeZone,
+      new Date(0).getHours(), new Date().getTimezoneOffset());`),
   ).toEqual([
     '2020-01-02T03:00:00.000Z true',
     'true 0',
@@ -104,7 +108,8 @@ it('dates are in UTC', async () => {
 const RANDOM = `
   import { randomBytes, randomInt, randomUUID } from 'node:crypto';
   import readline from 'node:readline';
-  console.log(Math.random(), randomUUID(), randomInt(1000), randomBytes(4).toString('hex'), Date.now(), performance.now());
+  console.log(Math.random(), randomUUID(), randomInt(1000), randomBytes(4).toString('hex'),
+    Date.now(), performance.now());
   readline.createInterface({ input: process.stdin }).on('line', (line) => {
     setTimeout(() => console.log(line, Date.now(), Math.random()), 100 * Math.random());
   });`;

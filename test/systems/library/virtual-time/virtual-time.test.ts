@@ -23,7 +23,11 @@ const TIMED_RAFT = `
     setInterval(() => node.tick(), host.settings.tickUs / 1000);
     return {
       status: () => node.status(),
-      receive: async (from, message) => { await null; if (message.type === 'appendEntries') await sleep(1); node.receive(from, message); },
+      receive: async (from, message) => {
+        await null;
+        if (message.type === 'appendEntries') await sleep(1);
+        node.receive(from, message);
+      },
       propose: (data) => node.propose(data),
     };
   }`;

@@ -74,7 +74,7 @@ function makeModule(): object {
         new Promise((resolve, reject) => {
           withCallback(operation, readThis)(...given, (error: unknown, count: unknown, buffer: unknown) => {
             if (error === null) resolve({ [name]: count, buffer });
-            // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors -- It is an error of the operation.
+            // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors -- The operation's error.
             else reject(error);
           });
         }),

@@ -19,7 +19,7 @@ function promisify(original: AnyFunction): unknown {
     return new Promise((resolve, reject) => {
       const done = (error: unknown, value: unknown): void => {
         if (error === null || error === undefined) resolve(value);
-        // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors -- The function decides what an error is.
+        // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors -- Any value can be an error.
         else reject(error);
       };
       original.call(this, ...given, done);

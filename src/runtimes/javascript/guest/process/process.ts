@@ -94,7 +94,7 @@ function ownPid(): number {
 
 function exit(code: unknown): never {
   end(process, code);
-  // eslint-disable-next-line @typescript-eslint/only-throw-error -- Code that handles errors must not take this for one.
+  // eslint-disable-next-line @typescript-eslint/only-throw-error -- Handlers of errors must not take this for one.
   throw exitSignal;
 }
 
