@@ -92,7 +92,7 @@ describe('the checkers of the register', () => {
     expect(entries.map((entry) => [entry.name, entry.class, entry.source])).toEqual(
       checkers.map((match) => match.slice(1)),
     );
-    expect(entries.flatMap(({ clauses }) => clauses)).toEqual(matchesOf(code, /report\(\s*\w+,\s+'(.*?)'/g));
+    expect(entries.flatMap(({ clauses }) => clauses)).toEqual(matchesOf(code, /clause: '(.*?)'/g));
   });
 
   test.each(entries.filter(({ mutant }) => mutant !== undefined))('$name finds $mutant', ({ name, mutant }) => {
