@@ -3,7 +3,8 @@
  * adds instructions to the event `tick`; they can change the status that the module answers, which is at the address
  * `STATUS`.
  */
-import { EVENT, WIRE_VERSION } from '../../src/runtimes/binary-interface/wire.ts';
+import { EVENT } from '../../src/runtimes/binary-interface/codes.ts';
+import { VERSION } from '../../src/runtimes/binary-interface/table.ts';
 
 type Bytes = readonly number[];
 
@@ -72,7 +73,7 @@ export function wasmModule({
   names = {},
   unused = 0,
 }: ModuleOptions = {}): Uint8Array<ArrayBuffer> {
-  const description = [...word(WIRE_VERSION), ...word(4), ...text('idle').slice(1), ...word(0), 0, 0, 1];
+  const description = [...word(VERSION), ...word(4), ...text('idle').slice(1), ...word(0), 0, 0, 1];
   const callBody = [
     ...ifEventIs(EVENT.describe, answer(DESCRIPTION, description.length)),
     ...ifEventIs(EVENT.tick, onTick),

@@ -7,8 +7,8 @@ import { trapped } from '../../io/trap.ts';
 import { loadSystem, systemSource } from '../../loading/systems.ts';
 import { runUserCode, WHOLE_PROCESS } from '../../loading/whole-process.ts';
 import { adapterCheckText, adapterSummary } from '../../report/adapter-text.ts';
+import { MESSAGE_TYPE_NAMES } from '../../runtimes/binary-interface/codes.ts';
 import type { System } from '../../system-interface/system.ts';
-import { MESSAGE_TYPES } from '../../systems/library/library.ts';
 import { commandLine } from '../terminal/invocation.ts';
 import { textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
@@ -46,5 +46,5 @@ function check(given: string, coming: Iterator<AdapterCheck, void>): IteratorRes
  * compared.
  */
 function isLibrary({ messages }: System): boolean {
-  return MESSAGE_TYPES.every((type) => messages.includes(type));
+  return MESSAGE_TYPE_NAMES.every((type) => messages.includes(type));
 }

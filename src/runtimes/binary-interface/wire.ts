@@ -1,50 +1,7 @@
 /**
- * The binary format in which foreign libraries receive events and answer them. `adapters/c/whitewater.h` and its
- * counterparts in other languages implement the other side. All numbers are unsigned and little-endian; those of 64
- * bits stay below 2^53.
+ * Writes and reads the numbers and texts of the binary format, in which libraries receive events and answer them. All
+ * numbers are unsigned and little-endian; those of 64 bits stay below 2^53. `table.ts` defines the events and answers.
  */
-
-/** The version of the format. Adapters report theirs. */
-export const WIRE_VERSION = 2;
-
-/** The first byte of a request. */
-export const EVENT = {
-  describe: 0,
-  start: 1,
-  stop: 2,
-  tick: 3,
-  wake: 4,
-  receive: 5,
-  propose: 6,
-  read: 7,
-  campaign: 8,
-  transfer: 9,
-  compact: 10,
-  stored: 11,
-  changeMembers: 12,
-} as const;
-
-/** Where a request has the number of its node and the time, and where the event `start` has the seed of the node. */
-export const PLACE = { node: 1, now: 5, seed: 18 } as const;
-
-/** The first byte of each thing that a node requests. */
-export const EFFECT = {
-  send: 1,
-  putState: 2,
-  putEntry: 3,
-  truncate: 4,
-  putSnapshot: 5,
-  write: 6,
-  wait: 7,
-  apply: 8,
-  confirm: 9,
-  wake: 10,
-  note: 11,
-  refuse: 12,
-  fail: 13,
-  useMembers: 14,
-  putValue: 15,
-} as const;
 
 const encoder = new TextEncoder();
 

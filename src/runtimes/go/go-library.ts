@@ -12,7 +12,7 @@ import type { Process, Program } from '../program.ts';
 import { type Answered, type Channel, LibraryFailure, LoadFailure } from '../binary-interface/channel.ts';
 import { firstLines } from '../binary-interface/first-lines.ts';
 import { LIBRARY_EPOCH_NS, type MachineClock, type MachineOwner, VirtualMachine } from '../machine.ts';
-import { EFFECT, EVENT, PLACE } from '../binary-interface/wire.ts';
+import { EFFECT, EVENT, PLACE } from '../binary-interface/codes.ts';
 
 /** Before each request. */
 const LENGTH_BYTES = 4;
@@ -139,7 +139,7 @@ function withWake(answer: Uint8Array, us: Micros): Answered {
   const bytes = new Uint8Array(answer.length + 9);
   bytes.set(answer);
   const view = new DataView(bytes.buffer);
-  view.setUint8(answer.length, EFFECT.wake);
+  view.setUint8(answer.length, EFFECT.wakeAt);
   view.setBigUint64(answer.length + 1, BigInt(us), true);
   return { bytes, length: bytes.length };
 }

@@ -2,7 +2,7 @@
 import { type Answered, LibraryFailure, LoadFailure } from '../binary-interface/channel.ts';
 import { firstLines } from '../binary-interface/first-lines.ts';
 import { Wasi, WASI } from './wasi.ts';
-import { PLACE } from '../binary-interface/wire.ts';
+import { PLACE } from '../binary-interface/codes.ts';
 
 type Export = (...args: readonly number[]) => unknown;
 

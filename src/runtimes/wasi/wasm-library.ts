@@ -8,7 +8,7 @@ import { type Answered, type Channel, LoadFailure } from '../binary-interface/ch
 import { GoLibrary } from '../go/go-library.ts';
 import { WASI } from './wasi.ts';
 import { WasmInstance } from './wasm-instance.ts';
-import { EVENT, PLACE } from '../binary-interface/wire.ts';
+import { EVENT, PLACE } from '../binary-interface/codes.ts';
 
 /** Throws a `LoadFailure` if the module can't be used. */
 export function wasmChannel(module: WebAssembly.Module): Channel {

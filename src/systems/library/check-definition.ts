@@ -2,6 +2,8 @@
  * Checks what an adapter in JavaScript provides, where no compiler has done it: the definition of the library once, and
  * each node when it starts. Messages name the closest right word.
  */
+import { entriesOf, keysOf } from '../../base/objects.ts';
+import { type Feature, FEATURES, METHOD_EFFECTS, METHOD_EVENTS } from '../../runtimes/binary-interface/table.ts';
 import { nearest, suggestion } from '../../system-interface/nearest.ts';
 import type { LibraryFeature, LibraryHost, LibraryNode, RaftLibrary } from './library.ts';
 import { ContractError } from './host/proposals.ts';
@@ -20,18 +22,7 @@ const FIXED: { readonly [setting in keyof Required<RaftLibrary>['fixed']]-?: tru
   checkQuorum: true,
 };
 
-/** The method of a node that each feature needs. */
-const METHODS: { readonly [feature in LibraryFeature]: keyof LibraryNode | null } = {
-  'reads': 'read',
-  'leases': 'read',
-  'campaign': 'campaign',
-  'transfer': 'transfer',
-  'snapshots': 'compact',
-  'membership': 'changeMembers',
-  'joint-changes': 'changeMembers',
-  'late-callbacks': null,
-  'resumed-leaders': null,
-};
+const REQUIRED_METHODS = entriesOf(METHOD_EVENTS).flatMap(([name, row]) => ('isRequired' in row ? [name] : []));
 
 const OF_HOST: readonly (keyof LibraryHost)[] = [
   'now',
@@ -39,17 +30,13 @@ const OF_HOST: readonly (keyof LibraryHost)[] = [
   'send',
   'write',
   'writeAndWait',
-  'apply',
-  'useMembers',
-  'confirmRead',
-  'wakeAt',
-  'note',
+  ...keysOf(METHOD_EFFECTS),
 ];
 
 export function checkDefinition<Body>(library: RaftLibrary<Body>): void {
   refuseUnknown('member', Object.keys(library), Object.keys(MEMBERS));
   refuseUnknown('setting in `fixed`', Object.keys(library.fixed ?? {}), Object.keys(FIXED));
-  refuseUnknown('feature', library.features ?? [], Object.keys(METHODS));
+  refuseUnknown('feature', library.features ?? [], Object.keys(FEATURES));
   if (typeof library.start !== 'function')
     throw new ContractError('raftLibrary needs a function `start`, which creates a node');
 }
@@ -73,11 +60,11 @@ export function checkNode(node: unknown, features: readonly LibraryFeature[]): v
         `\`${method}\`${reason}${similar === undefined ? '' : `, but \`${similar}\`; is it misspelt?`}`,
     );
   };
-  for (const method of ['status', 'receive', 'propose'] as const) need(method);
+  for (const method of ['status', ...REQUIRED_METHODS] as const) need(method);
   if (Reflect.get(node, 'wake') === undefined) need('tick', ' and no method `wake`');
   for (const feature of features) {
-    const method = METHODS[feature];
-    if (method !== null) need(method, `, which the feature \`${feature}\` needs`);
+    const { needs }: Feature = FEATURES[feature];
+    if (needs !== undefined) need(needs, `, which the feature \`${feature}\` needs`);
   }
 }
 

@@ -2,11 +2,12 @@
 import { defineConsensusSystem } from '../../consensus/define.ts';
 import { checkPlan, parseCommand, parseOperation, parseSettings } from '../../consensus/plans/parse.ts';
 import { consensusSimplifications, renamedPlan, simplerCommands, withoutNode } from '../../consensus/plans/simpler.ts';
+import { MESSAGE_TYPE_NAMES } from '../../runtimes/binary-interface/codes.ts';
 import type { System } from '../../system-interface/system.ts';
 import { checkDefinition } from './check-definition.ts';
 import { libraryContract } from './contract.ts';
 import { canReach } from './goals.ts';
-import { MESSAGE_TYPES, type RaftLibrary } from './library.ts';
+import type { RaftLibrary } from './library.ts';
 import { libraryNarrator } from './narrate.ts';
 import { libraryPoints } from './points.ts';
 import { protocolOf } from './protocol.ts';
@@ -33,7 +34,7 @@ export function raftLibrary<Body>(library: RaftLibrary<Body>): System {
     mutants: [],
     workload: (mix, settings) => libraryWorkload(mix, settings, features),
     points: libraryPoints,
-    messages: MESSAGE_TYPES,
+    messages: MESSAGE_TYPE_NAMES,
     timers: ['election'],
     parseSettings,
     parseCommand,

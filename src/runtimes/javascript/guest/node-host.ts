@@ -1,4 +1,6 @@
 /** The border between a node of a Raft library in a context, and its host outside. Objects cross it as JSON. */
+import { keysOf } from '../../../base/objects.ts';
+import { METHOD_EFFECTS } from '../../binary-interface/table.ts';
 
 /** The host of the node, outside. */
 export interface NodeHost {
@@ -10,8 +12,13 @@ export interface NodeHost {
   request(method: HostMethod, given: string, done: (() => void) | undefined): void;
 }
 
-/** The methods of `LibraryHost` that return nothing. */
-export const METHODS = ['send', 'write', 'writeAndWait', 'apply', 'useMembers', 'confirmRead', 'note'] as const;
+/** The methods of `LibraryHost` that return nothing, except `wakeAt`, which the timers of the context use. */
+export const METHODS = [
+  'send',
+  'write',
+  'writeAndWait',
+  ...keysOf(METHOD_EFFECTS).filter((name) => name !== 'wakeAt'),
+] as const;
 type HostMethod = (typeof METHODS)[number];
 
 /** The node, as the outside sees it. */

@@ -1,23 +1,25 @@
 /**
- * A node of a foreign library. It translates the calls of the host into requests, and the answers into calls of the
- * host.
+ * A node of a library that has the binary interface. It translates events into requests, and the answers into calls of
+ * the host.
  */
 import { at } from '../../../base/assert.ts';
-import type { NodeId } from '../../../protocol.ts';
-import { ContractError } from '../host/proposals.ts';
-import {
-  type LibraryHost,
-  type LibraryMembers,
-  type LibraryNode,
-  type LibraryRecord,
-  type LibrarySnapshot,
-  type LibraryStatus,
-  MESSAGE_TYPES,
-} from '../library.ts';
+import { entriesOf, mapValues } from '../../../base/objects.ts';
 import { type Channel, LibraryFailure, located } from '../../../runtimes/binary-interface/channel.ts';
-import { AnswerReader, EFFECT, EVENT, RequestWriter } from '../../../runtimes/binary-interface/wire.ts';
+import { EFFECT, EVENT, EVENTS } from '../../../runtimes/binary-interface/codes.ts';
+import { type Codec, codecsOf, structOf } from '../../../runtimes/binary-interface/fields.ts';
+import { METHOD_EFFECTS } from '../../../runtimes/binary-interface/table.ts';
+import { AnswerReader, RequestWriter } from '../../../runtimes/binary-interface/wire.ts';
+import { ContractError } from '../host/proposals.ts';
+import type { LibraryHost, LibraryRecord, LibrarySnapshot } from '../library.ts';
+import { callHost, FIRST_STATUS, type MethodEffect, type Transport } from '../remote-node.ts';
+import { readAbout, readRecord, readStatus } from './answers.ts';
 
-const ROLES = ['follower', 'candidate', 'leader', 'preCandidate'] as const;
+const EVENT_FORMATS = mapValues(EVENTS, ({ code, fields }) => ({ code, codecs: codecsOf(fields) }));
+const EFFECT_FORMATS = new Map<number, { readonly name: MethodEffect; readonly codecs: readonly Codec[] }>(
+  entriesOf(METHOD_EFFECTS).map(([name, { code, fields }]) => [code, { name, codecs: codecsOf(fields) }]),
+);
+const START = structOf(EVENTS.start.fields);
+const NO_SNAPSHOT: LibrarySnapshot = { index: 0, term: 0, data: '' };
 
 /** What all nodes of a library have in common. */
 export class Connection {
@@ -43,81 +45,45 @@ export class Connection {
   }
 }
 
-export class ForeignNode implements LibraryNode<Uint8Array> {
+export class ForeignNode implements Transport {
+  status = FIRST_STATUS;
   private readonly connection: Connection;
   private readonly host: LibraryHost<Uint8Array>;
   private readonly number: number;
   private readonly life: number;
-  readonly tick?: () => void;
-  private now: LibraryStatus = { term: 0, vote: null, role: 'follower', leader: null, commit: 0 };
   /** The records of the next write. */
   private records: LibraryRecord[] = [];
   private isRefused = false;
 
-  constructor(connection: Connection, host: LibraryHost<Uint8Array>, hasTicks: boolean) {
+  constructor(connection: Connection, host: LibraryHost<Uint8Array>) {
     this.connection = connection;
     this.host = host;
     this.number = connection.takeNumber();
-    if (hasTicks)
-      this.tick = () => {
-        this.sendEvent(EVENT.tick);
-      };
     this.life = connection.channel.life;
-    writeStart(this.begin(EVENT.start), host);
+    const { id, seed, settings, members, disk } = host;
+    START.write(this.begin(EVENT.start), {
+      id,
+      isSteady: seed === null,
+      seed: seed ?? Math.floor(host.random() * 0x1_0000_0000),
+      settings,
+      members,
+      disk: { ...disk, snapshot: disk.snapshot ?? NO_SNAPSHOT },
+    });
     try {
-      this.perform();
+      this.perform('start');
     } catch (error) {
       this.stop();
       throw error;
     }
   }
 
-  status(): LibraryStatus {
-    return this.now;
-  }
-
-  wake(): void {
-    this.sendEvent(EVENT.wake);
-  }
-
-  receive(from: NodeId, body: Uint8Array): void {
-    const request = this.begin(EVENT.receive);
-    request.u32(from);
-    request.data(body);
-    this.perform();
-  }
-
-  propose(data: string): boolean {
+  send(event: keyof typeof EVENTS, values: readonly unknown[]): boolean {
+    const { code, codecs } = EVENT_FORMATS[event];
+    const request = this.begin(code);
+    for (let i = 0; i < codecs.length; i++) at(codecs, i).write(request, values[i]);
     this.isRefused = false;
-    this.begin(EVENT.propose).ascii(data);
-    this.perform();
+    this.perform(event);
     return !this.isRefused;
-  }
-
-  read(id: number): void {
-    this.begin(EVENT.read).u32(id);
-    this.perform();
-  }
-
-  campaign(): void {
-    this.sendEvent(EVENT.campaign);
-  }
-
-  transfer(to: NodeId): void {
-    this.begin(EVENT.transfer).u32(to);
-    this.perform();
-  }
-
-  changeMembers(members: LibraryMembers): boolean {
-    this.isRefused = false;
-    writeMembers(this.begin(EVENT.changeMembers), members);
-    this.perform();
-    return !this.isRefused;
-  }
-
-  compact(snapshot: LibrarySnapshot): void {
-    writeEntry(this.begin(EVENT.compact), snapshot);
-    this.perform();
   }
 
   stop(): void {
@@ -129,16 +95,6 @@ export class ForeignNode implements LibraryNode<Uint8Array> {
     connection.giveBack(number);
   }
 
-  private stored(write: number): void {
-    this.begin(EVENT.stored).u32(write);
-    this.perform();
-  }
-
-  private sendEvent(event: number): void {
-    this.begin(event);
-    this.perform();
-  }
-
   private begin(event: number): RequestWriter {
     const { request } = this.connection;
     request.begin(event, this.number);
@@ -146,187 +102,60 @@ export class ForeignNode implements LibraryNode<Uint8Array> {
     return request;
   }
 
-  private perform(): void {
+  /** Sends the request that has been written, and carries out the answer. */
+  private perform(event: string): void {
+    const { channel, request, answer, name } = this.connection;
     try {
-      this.callLibrary();
+      const { bytes, length } = channel.call(request.bytes, request.length);
+      answer.begin(bytes, length);
+      this.status = readStatus(answer);
+      while (!answer.isAtEnd) this.carryOut(answer.u8(), answer);
+      if (this.records.length > 0) throw new ContractError('it has put records that it does not write');
     } catch (error) {
-      const { name, request } = this.connection;
-      throw located(error, name, nameOfEvent(request.bytes[0]));
+      throw located(error, name, event);
     }
   }
 
-  private callLibrary(): void {
-    const { channel, request, answer } = this.connection;
-    const { bytes, length } = channel.call(request.bytes, request.length);
-    answer.begin(bytes, length);
-    const [term, vote, role, leader, commit] = [answer.u64(), answer.u32(), answer.u8(), answer.u32(), answer.u64()];
-    if (role >= ROLES.length) throw new ContractError(`its status has the unknown role ${role}`);
-    this.now = {
-      term,
-      vote: vote === 0 ? null : vote,
-      role: at(ROLES, role),
-      leader: leader === 0 ? null : leader,
-      commit,
-    };
-    while (!answer.isAtEnd) this.carryOut(answer);
-    if (this.records.length > 0) throw new ContractError('it has put records that it does not write');
-  }
-
-  private carryOut(answer: AnswerReader): void {
-    const { host, records } = this;
-    const effect = answer.u8();
-    switch (effect) {
-      case EFFECT.send:
-        this.send(answer);
-        break;
-      case EFFECT.putState: {
-        const [term, vote, commit] = [answer.u64(), answer.u32(), answer.u64()];
-        records.push({
-          type: 'state',
-          term,
-          vote: vote === 0 ? null : vote,
-          commit,
-          leads: this.now.role === 'leader' && this.now.term === term,
-        });
-        break;
+  private carryOut(code: number, answer: AnswerReader): void {
+    const { host } = this;
+    switch (code) {
+      case EFFECT.send: {
+        const [to, about, body] = [answer.u32(), readAbout(answer), answer.data()];
+        host.send(to, body, about);
+        return;
       }
-      case EFFECT.putEntry: {
-        const [index, term, isOwn, data] = [answer.u64(), answer.u64(), answer.u8() === 1, answer.ascii()];
-        records.push({ type: 'entry', index, term, data: data === '' ? null : data, isOwn });
-        break;
-      }
-      case EFFECT.truncate:
-        records.push({ type: 'truncate', from: answer.u64() });
-        break;
-      case EFFECT.putSnapshot: {
-        const [index, term, , data] = [answer.u64(), answer.u64(), answer.u8(), answer.ascii()];
-        records.push({ type: 'snapshot', index, term, data });
-        break;
-      }
-      case EFFECT.putValue:
-        records.push({ type: 'value', key: answer.text(), value: answer.text() });
-        break;
       case EFFECT.write: {
-        const write = answer.u32();
-        this.records = [];
-        if (write === 0) host.write(records);
-        else
-          host.write(records, () => {
-            this.stored(write);
-          });
-        break;
+        const id = answer.u32();
+        if (id === 0) host.write(this.takeRecords());
+        else host.write(this.takeRecords(), () => void this.send('stored', [id]));
+        return;
       }
-      case EFFECT.wait:
-        this.records = [];
-        host.writeAndWait(records);
-        break;
-      case EFFECT.apply:
-        host.apply(answer.u64(), answer.ascii());
-        break;
-      case EFFECT.useMembers:
-        host.useMembers(answer.u64(), readMembers(answer));
-        break;
-      case EFFECT.confirm:
-        host.confirmRead(answer.u32(), answer.u64());
-        break;
-      case EFFECT.wake:
-        host.wakeAt(answer.u64());
-        break;
-      case EFFECT.note:
-        host.note(answer.text());
-        break;
+      case EFFECT.writeAndWait:
+        host.writeAndWait(this.takeRecords());
+        return;
       case EFFECT.refuse:
         this.isRefused = true;
-        break;
+        return;
       case EFFECT.fail:
         throw new LibraryFailure(answer.text());
-      default:
-        throw new ContractError(`it requests something unknown (${effect})`);
+      default: {
+        const record = readRecord(code, answer, this.status);
+        if (record === null) this.callMethod(code, answer);
+        else this.records.push(record);
+      }
     }
   }
 
-  private send(answer: AnswerReader): void {
-    const [to, type, term, entryCount, lastEntryTerm] = [
-      answer.u32(),
-      answer.u8(),
-      answer.u64(),
-      answer.u32(),
-      answer.u64(),
-    ];
-    const [flags, index, snapshotTerm, body] = [answer.u8(), answer.u64(), answer.u64(), answer.data()];
-    if (type >= MESSAGE_TYPES.length) throw new ContractError(`it sends a message of the unknown type ${type}`);
-    this.host.send(to, body, {
-      type: at(MESSAGE_TYPES, type),
-      term,
-      entryCount,
-      lastEntryTerm,
-      granted: (flags & 1) !== 0,
-      matchIndex: (flags & 2) === 0 ? -1 : index,
-      ...((flags & 4) === 0 ? {} : { snapshot: { index, term: snapshotTerm } }),
-    });
+  private callMethod(code: number, answer: AnswerReader): void {
+    const format = EFFECT_FORMATS.get(code);
+    if (format === undefined) throw new ContractError(`it requests something unknown (${code})`);
+    const values = format.codecs.map((codec) => codec.read(answer));
+    callHost(this.host, format.name, values);
   }
-}
 
-function nameOfEvent(event: number | undefined): string {
-  return Object.entries(EVENT).find(([, value]) => value === event)?.[0] ?? 'unknown';
-}
-
-function writeStart(request: RequestWriter, host: LibraryHost<Uint8Array>): void {
-  const { id, seed, settings, members, disk } = host;
-  request.u32(id);
-  request.u8(seed === null ? 1 : 0);
-  request.u32(seed ?? Math.floor(host.random() * 0x1_0000_0000));
-  request.u64(settings.tickUs);
-  request.u32(settings.electionTicks);
-  request.u32(settings.heartbeatTicks);
-  request.u8(Number(settings.preVote));
-  request.u8(Number(settings.checkQuorum));
-  request.u8(Number(settings.leaseReads));
-  request.u32(settings.maxInFlight);
-  request.u32(settings.maxBatchBytes);
-  writeMembers(request, members);
-  const { term, vote, commit, snapshot, entries, leads, values } = disk;
-  request.u64(term);
-  request.u32(vote ?? 0);
-  request.u64(commit);
-  writeEntry(request, snapshot ?? { index: 0, term: 0, data: null });
-  request.u32(entries.length);
-  for (const entry of entries) writeEntry(request, entry);
-  request.u8(Number(leads));
-  const pairs = Object.entries(values);
-  request.u32(pairs.length);
-  for (const pair of pairs) for (const text of pair) request.text(text);
-}
-
-function writeEntry(request: RequestWriter, { index, term, data, isOwn = false }: Entry): void {
-  request.u64(index);
-  request.u64(term);
-  request.u8(Number(isOwn));
-  request.ascii(data ?? '');
-}
-
-/** An entry of the log, or a snapshot. */
-interface Entry {
-  readonly index: number;
-  readonly term: number;
-  readonly data: string | null;
-  readonly isOwn?: boolean;
-}
-
-function writeMembers(request: RequestWriter, { voters, oldVoters, learners }: LibraryMembers): void {
-  for (const nodes of [voters, oldVoters ?? [], learners]) {
-    request.u32(nodes.length);
-    for (const node of nodes) request.u32(node);
+  private takeRecords(): readonly LibraryRecord[] {
+    const { records } = this;
+    this.records = [];
+    return records;
   }
-}
-
-function readMembers(answer: AnswerReader): LibraryMembers {
-  const [voters, oldVoters, learners] = [readNodes(answer), readNodes(answer), readNodes(answer)];
-  return { voters, oldVoters: oldVoters.length === 0 ? null : oldVoters, learners };
-}
-
-function readNodes(answer: AnswerReader): readonly NodeId[] {
-  const nodes: NodeId[] = [];
-  for (let left = answer.u32(); left > 0; left--) nodes.push(answer.u32());
-  return nodes;
 }

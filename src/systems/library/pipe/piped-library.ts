@@ -2,35 +2,41 @@
  * A library behind a program that reads events and writes answers, one line of JSON each (`--system "pipe:COMMAND"`).
  * This is the slowest way, and works for every language.
  */
-import { z } from 'zod';
-import type { NodeId } from '../../../protocol.ts';
+import type { z } from 'zod';
+import { mapValues } from '../../../base/objects.ts';
 import { firstCall, LibraryFailure, located } from '../../../runtimes/binary-interface/channel.ts';
+import { EVENTS } from '../../../runtimes/binary-interface/codes.ts';
+import { METHOD_EFFECTS } from '../../../runtimes/binary-interface/table.ts';
 import { Lines } from '../../../runtimes/process/lines.ts';
 import { startSubprocess, type Subprocess } from '../../../runtimes/process/subprocess.ts';
 import type { System } from '../../../system-interface/system.ts';
 import { ContractError } from '../host/proposals.ts';
-import type { LibraryHost, LibraryMembers, LibraryNode, LibrarySnapshot, LibraryStatus } from '../library.ts';
+import type { LibraryHost, RaftLibrary } from '../library.ts';
+import { callHost, FIRST_STATUS, fixedSettings, remoteNode, type Transport } from '../remote-node.ts';
 import { raftLibrary } from '../system.ts';
-import { answerSchema, descriptionSchema, type PipedRequest, stoppedSchema } from './piped-schema.ts';
+import { answerSchema, descriptionSchema, type PipedEffect, stoppedSchema } from './piped-schema.ts';
+
+/** The names of the fields, in the order of the arguments. */
+const EVENT_FIELDS = mapValues(EVENTS, ({ fields }) => Object.keys(fields));
+const EFFECT_FIELDS = mapValues(METHOD_EFFECTS, ({ fields }) => Object.keys(fields));
 
 /** Throws a `LoadFailure` if the program does not describe itself. Its process ends when `ended` is aborted. */
 export function pipedLibrary(command: string, ended?: AbortSignal): System {
+  return raftLibrary(pipedDefinition(command, ended));
+}
+
+export function pipedDefinition(command: string, ended?: AbortSignal): RaftLibrary {
   const program = new Program(command, ended);
   const answer = firstCall(() => program.ask(descriptionSchema, { event: 'describe' }));
   program.name = answer.name;
-  const {
-    ticks,
-    repeatable,
-    fixed: { preVote, checkQuorum },
-    ...description
-  } = answer;
+  const { ticks, repeatable, fixed, ...description } = answer;
   let nodes = 0;
-  return raftLibrary({
+  return {
     ...description,
     isRepeatable: repeatable,
-    fixed: { ...(preVote === undefined ? {} : { preVote }), ...(checkQuorum === undefined ? {} : { checkQuorum }) },
-    start: (host) => new PipedNode(program, host, ++nodes, ticks),
-  });
+    fixed: fixedSettings(fixed.preVote, fixed.checkQuorum),
+    start: (host) => remoteNode(new PipedNode(program, host, ++nodes), ticks),
+  };
 }
 
 /** The process, which is started when it is needed. If it has ended, the next run gets a new one. */
@@ -73,117 +79,57 @@ class Program {
   }
 }
 
-class PipedNode implements LibraryNode {
+class PipedNode implements Transport {
+  status = FIRST_STATUS;
   private readonly program: Program;
   private readonly host: LibraryHost;
   private readonly node: number;
   private readonly life: number;
-  private now: LibraryStatus = { term: 0, vote: null, role: 'follower', leader: null, commit: 0 };
-  readonly tick?: () => void;
 
-  constructor(program: Program, host: LibraryHost, node: number, hasTicks: boolean) {
+  constructor(program: Program, host: LibraryHost, node: number) {
     this.program = program;
     this.host = host;
     this.node = node;
-    if (hasTicks)
-      this.tick = () => {
-        this.sendEvent('tick');
-      };
     const { id, voters, members, settings, disk, seed } = host;
-    this.sendEvent('start', { id, voters, members, settings, disk, seed, random: host.random() });
+    this.perform('start', { id, voters, members, settings, disk, seed, random: host.random() });
     this.life = program.life;
   }
 
-  status(): LibraryStatus {
-    return this.now;
-  }
-
-  wake(): void {
-    this.sendEvent('wake');
-  }
-
-  receive(from: NodeId, body: unknown): void {
-    this.sendEvent('receive', { from, body });
-  }
-
-  propose(data: string): boolean {
-    return this.sendEvent('propose', { data });
-  }
-
-  read(id: number): void {
-    this.sendEvent('read', { id });
-  }
-
-  campaign(): void {
-    this.sendEvent('campaign');
-  }
-
-  transfer(to: NodeId): void {
-    this.sendEvent('transfer', { to });
-  }
-
-  changeMembers(members: LibraryMembers): boolean {
-    return this.sendEvent('changeMembers', { members });
-  }
-
-  compact(snapshot: LibrarySnapshot): void {
-    this.sendEvent('compact', { snapshot });
+  send(event: keyof typeof EVENTS, values: readonly unknown[]): boolean {
+    return this.perform(event, Object.fromEntries(EVENT_FIELDS[event].map((name, i) => [name, values[i]])));
   }
 
   stop(): void {
     if (this.program.life === this.life) this.program.ask(stoppedSchema, { event: 'stop', node: this.node });
   }
 
-  /** Returns false if the library refused a proposal. */
-  private sendEvent(event: string, details: object = {}): boolean {
+  /** Sends an event, and carries out the answer. Returns false if the node refused. */
+  private perform(event: string, fields: object): boolean {
+    const { program, host, node } = this;
     try {
-      return this.handle(event, details);
+      const answer = program.ask(answerSchema, { event, node, now: host.now(), ...fields });
+      if ('error' in answer) throw new LibraryFailure(answer.error);
+      this.status = answer.status;
+      for (const effect of answer.do) this.carryOut(effect);
+      return !answer.refused;
     } catch (error) {
-      throw located(error, this.program.name, event);
+      throw located(error, program.name, event);
     }
   }
 
-  private handle(event: string, details: object): boolean {
-    const { program, host, node } = this;
-    const answer = program.ask(answerSchema, { event, node, now: host.now(), ...details });
-    if ('error' in answer) throw new LibraryFailure(answer.error);
-    this.now = answer.status;
-    for (const request of answer.do) this.carryOut(request);
-    return !answer.refused;
-  }
-
-  private carryOut(request: PipedRequest): void {
+  private carryOut(effect: PipedEffect): void {
     const { host } = this;
-    switch (request.type) {
-      case 'send': {
-        const { snapshot, ...about } = request.about;
-        host.send(request.to, request.body, { ...about, ...(snapshot === null ? {} : { snapshot }) });
-        return;
-      }
-      case 'write':
-        if (request.id === 0) host.write(request.records);
-        else
-          host.write(request.records, () => {
-            this.sendEvent('stored', { id: request.id });
-          });
-        return;
-      case 'writeAndWait':
-        host.writeAndWait(request.records);
-        return;
-      case 'apply':
-        host.apply(request.index, request.data);
-        return;
-      case 'useMembers':
-        host.useMembers(request.index, request.members);
-        return;
-      case 'confirmRead':
-        host.confirmRead(request.id, request.index);
-        return;
-      case 'wakeAt':
-        host.wakeAt(request.us);
-        return;
-      case 'note':
-        host.note(request.line);
+    if (effect.type === 'send') {
+      const { snapshot, ...about } = effect.about;
+      host.send(effect.to, effect.body, { ...about, ...(snapshot === null ? {} : { snapshot }) });
+    } else if (effect.type === 'write') {
+      if (effect.id === 0) host.write(effect.records);
+      else host.write(effect.records, () => void this.send('stored', [effect.id]));
+    } else if (effect.type === 'writeAndWait') {
+      host.writeAndWait(effect.records);
+    } else {
+      const values = EFFECT_FIELDS[effect.type].map((name): unknown => Reflect.get(effect, name));
+      callHost(host, effect.type, values);
     }
   }
 }

@@ -3,69 +3,80 @@
  * explains them. Unknown members are refused, because they are usually misspelt.
  */
 import { z } from 'zod';
-import { MESSAGE_TYPES } from '../library.ts';
+import { entriesOf, keysOf, mapValues } from '../../../base/objects.ts';
+import { MESSAGE_TYPE_NAMES, ROLE_NAMES } from '../../../runtimes/binary-interface/codes.ts';
+import { FEATURES, METHOD_EFFECTS, RECORDS, STRUCTS } from '../../../runtimes/binary-interface/table.ts';
 
 const count = z.int().min(0);
 const node = z.int().min(1).max(1000);
-const data = z.string().nullable();
+const flag = z.boolean().default(false);
 
-const snapshot = { index: count, term: count, data: z.string() };
-
-const record = z.discriminatedUnion('type', [
-  z.strictObject({
-    type: z.literal('state'),
-    term: count,
-    vote: node.nullable(),
-    commit: count,
-    leads: z.boolean().default(false),
+/** The JSON of each type of the table that an effect or a record can have. */
+const SCHEMAS = {
+  u8: count,
+  u32: count,
+  u64: count,
+  flag,
+  node,
+  optionalNode: node.nullable(),
+  nodes: z.array(node),
+  body: z.json(),
+  text: z.string(),
+  data: z.string(),
+  optionalData: z.string().nullable(),
+  members: z.strictObject({
+    voters: z.array(node),
+    oldVoters: z.array(node).nullable().default(null),
+    learners: z.array(node).default([]),
   }),
-  z.strictObject({ type: z.literal('entry'), index: count, term: count, data, isOwn: z.boolean().default(false) }),
-  z.strictObject({ type: z.literal('truncate'), from: count }),
-  z.strictObject({ type: z.literal('snapshot'), ...snapshot }),
-  z.strictObject({ type: z.literal('value'), key: z.string(), value: z.string() }),
-]);
+};
+
+type JsonFields = { readonly [name: string]: keyof typeof SCHEMAS };
+
+function shapeOf<Fields extends JsonFields>(fields: Fields): { [name in keyof Fields]: (typeof SCHEMAS)[Fields[name]] };
+function shapeOf(fields: JsonFields): z.ZodRawShape {
+  return mapValues(fields, (type) => SCHEMAS[type]);
+}
+
+const { unused: _, ...snapshotFields } = RECORDS.snapshot.fields;
+
+const records = z.array(
+  z.discriminatedUnion('type', [
+    z.strictObject({ type: z.literal('state'), ...shapeOf(RECORDS.state.fields), leads: flag }),
+    z.strictObject({ type: z.literal('entry'), ...shapeOf(RECORDS.entry.fields) }),
+    z.strictObject({ type: z.literal('truncate'), ...shapeOf(RECORDS.truncate.fields) }),
+    z.strictObject({ type: z.literal('snapshot'), ...shapeOf(snapshotFields) }),
+    z.strictObject({ type: z.literal('value'), ...shapeOf(RECORDS.value.fields) }),
+  ]),
+);
 
 const about = z.strictObject({
-  type: z.enum(MESSAGE_TYPES),
+  type: z.enum(MESSAGE_TYPE_NAMES),
   term: count,
   entryCount: count.default(0),
   lastEntryTerm: count.default(0),
-  granted: z.boolean().default(false),
+  granted: flag,
   matchIndex: z.int().min(-1).default(-1),
   snapshot: z.strictObject({ index: count, term: count }).nullable().default(null),
 });
 
-const members = z.strictObject({
-  voters: z.array(node),
-  oldVoters: z.array(node).nullable().default(null),
-  learners: z.array(node).default([]),
-});
-
-const request = z.discriminatedUnion('type', [
-  z.strictObject({ type: z.literal('send'), to: node, about, body: z.json() }),
-  z.strictObject({ type: z.literal('write'), records: z.array(record), id: count.default(0) }),
-  z.strictObject({ type: z.literal('writeAndWait'), records: z.array(record) }),
-  z.strictObject({ type: z.literal('apply'), index: count, data }),
-  z.strictObject({ type: z.literal('useMembers'), index: count, members }),
-  z.strictObject({ type: z.literal('confirmRead'), id: count, index: count }),
-  z.strictObject({ type: z.literal('wakeAt'), us: count }),
-  z.strictObject({ type: z.literal('note'), line: z.string() }),
+const effect = z.discriminatedUnion('type', [
+  z.strictObject({ type: z.literal('send'), to: node, about, body: SCHEMAS.body }),
+  z.strictObject({ type: z.literal('write'), records, id: count.default(0) }),
+  z.strictObject({ type: z.literal('writeAndWait'), records }),
+  ...entriesOf(METHOD_EFFECTS).map(([name, { fields }]) =>
+    z.strictObject({ type: z.literal(name), ...shapeOf(fields) }),
+  ),
 ]);
 
-export type PipedRequest = z.infer<typeof request>;
+export type PipedEffect = z.infer<typeof effect>;
 
 export const answerSchema = z.union([
   z.strictObject({ error: z.string() }),
   z.strictObject({
-    status: z.strictObject({
-      term: count,
-      vote: node.nullable(),
-      role: z.enum(['follower', 'preCandidate', 'candidate', 'leader']),
-      leader: node.nullable(),
-      commit: count,
-    }),
-    do: z.array(request).default([]),
-    refused: z.boolean().default(false),
+    status: z.strictObject({ ...shapeOf(STRUCTS.status.fields), role: z.enum(ROLE_NAMES) }),
+    do: z.array(effect).default([]),
+    refused: flag,
   }),
 ]);
 
@@ -73,21 +84,7 @@ export const stoppedSchema = z.strictObject({});
 
 export const descriptionSchema = z.strictObject({
   name: z.string().regex(/^[a-z][a-z0-9-]*$/, 'must be in kebab-case'),
-  features: z
-    .array(
-      z.enum([
-        'reads',
-        'leases',
-        'campaign',
-        'transfer',
-        'snapshots',
-        'membership',
-        'joint-changes',
-        'late-callbacks',
-        'resumed-leaders',
-      ]),
-    )
-    .default([]),
+  features: z.array(z.enum(keysOf(FEATURES))).default([]),
   fixed: z.strictObject({ preVote: z.boolean(), checkQuorum: z.boolean() }).partial().default({}),
   ticks: z.boolean().default(true),
   shortestElectionTimeoutUs: count.default(0),

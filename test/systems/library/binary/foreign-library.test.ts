@@ -6,7 +6,9 @@ import { run } from '../../../../src/run/run.ts';
 import { drawCase } from '../../../../src/run/plans/swarm.ts';
 import type { Channel } from '../../../../src/runtimes/binary-interface/channel.ts';
 import { foreignLibrary } from '../../../../src/systems/library/binary/foreign-library.ts';
-import { EFFECT, EVENT, RequestWriter, WIRE_VERSION } from '../../../../src/runtimes/binary-interface/wire.ts';
+import { EFFECT, EVENT, RECORD } from '../../../../src/runtimes/binary-interface/codes.ts';
+import { VERSION } from '../../../../src/runtimes/binary-interface/table.ts';
+import { RequestWriter } from '../../../../src/runtimes/binary-interface/wire.ts';
 
 /**
  * A library whose nodes only count their starts, as a value on their disks. `requests` gets the event `start` of each
@@ -20,7 +22,7 @@ function counting(requests: Uint8Array[], describeMore: (answer: RequestWriter) 
       const [event = EVENT.describe] = request;
       switch (event) {
         case EVENT.describe:
-          answer.u32(WIRE_VERSION);
+          answer.u32(VERSION);
           answer.ascii('counting');
           answer.u32(0);
           for (const byte of [0, 0, 1]) answer.u8(byte);
@@ -34,7 +36,7 @@ function counting(requests: Uint8Array[], describeMore: (answer: RequestWriter) 
           answer.length = 25;
           if (event !== EVENT.start) break;
           requests.push(request.slice(0, length));
-          answer.u8(EFFECT.putValue);
+          answer.u8(RECORD.value);
           answer.text('starts');
           answer.text(`\u{1f40c} ${requests.length}`);
           answer.u8(EFFECT.write);
