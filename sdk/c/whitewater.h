@@ -11,6 +11,9 @@
  * numbers, files or sockets: `ww_now` and `ww_random` replace the first two, and the other functions of the host
  * replace the rest. Everything that is passed to a function is valid only until it returns. Strings need not end with a
  * zero byte.
+ *
+ * docs/reference/binary-interface.md describes the bytes that this file reads and writes. `npm run generate` writes the
+ * parts that are marked as generated.
  */
 #ifndef WHITEWATER_H
 #define WHITEWATER_H
@@ -23,6 +26,72 @@
 #ifdef __cplusplus
 extern "C" {
 #endif
+
+/* generated: constants */
+typedef enum {
+  /* The node follows a leader, or waits for one. */
+  WW_FOLLOWER = 0,
+  /* The node asks for votes. */
+  WW_CANDIDATE = 1,
+  /* The node has won the election of its term. */
+  WW_LEADER = 2,
+  /* The node asks for pre-votes, and is still in the term before. */
+  WW_PRE_CANDIDATE = 3,
+} ww_role;
+
+/* What a library can do beyond elections and replication. */
+enum {
+  /* A node can confirm a read without adding it to the log. Needs `read`. */
+  WW_READS = 1,
+  /* A leader may confirm reads by its lease, without asking other nodes. It includes `reads`. Needs `read`. */
+  WW_LEASES = 2,
+  /* A node can start an election on request. Needs `campaign`. */
+  WW_CAMPAIGN = 4,
+  /* A leader can hand over its leadership. Needs `transfer`. */
+  WW_TRANSFER = 8,
+  /* The library can compact its log. Needs `compact`. */
+  WW_SNAPSHOTS = 16,
+  /* The callbacks of writes may come late, and in another order than the writes. */
+  WW_LATE_CALLBACKS = 32,
+  /* A leader can add or remove one member at a time, also as a learner, which has no vote. Needs `change_members`. */
+  WW_MEMBERSHIP = 64,
+  /* A leader can change several members at once. It includes `membership`. Needs `change_members`. */
+  WW_JOINT_CHANGES = 128,
+  /* A leader that restarts continues to lead in its term, without a new election. */
+  WW_RESUMED_LEADERS = 256,
+};
+
+typedef enum {
+  /* A leader sends entries, or checks the log of a follower. */
+  WW_APPEND_ENTRIES = 0,
+  /* A follower accepts or rejects entries. */
+  WW_APPEND_ENTRIES_REPLY = 1,
+  /* A message of a leader that has no entries and is not `appendEntries`. */
+  WW_HEARTBEAT = 2,
+  /* A follower answers a heartbeat. */
+  WW_HEARTBEAT_REPLY = 3,
+  /* A candidate asks for a vote. */
+  WW_REQUEST_VOTE = 4,
+  /* A node grants or refuses its vote. */
+  WW_REQUEST_VOTE_REPLY = 5,
+  /* A node asks whether it would get a vote in the next term. */
+  WW_REQUEST_PRE_VOTE = 6,
+  /* A node grants or refuses a pre-vote. */
+  WW_REQUEST_PRE_VOTE_REPLY = 7,
+  /* A leader sends a snapshot. */
+  WW_INSTALL_SNAPSHOT = 8,
+  /* A follower accepts or rejects a snapshot. */
+  WW_INSTALL_SNAPSHOT_REPLY = 9,
+  /* A leader asks its successor to start an election. */
+  WW_TIMEOUT_NOW = 10,
+  /* A follower asks the leader for the index of a read. */
+  WW_READ_INDEX = 11,
+  /* A leader sends the index of a read. */
+  WW_READ_INDEX_REPLY = 12,
+  /* Any other message. */
+  WW_OTHER = 13,
+} ww_message_type;
+/* end of generated */
 
 typedef struct ww_host ww_host;
 
@@ -90,9 +159,6 @@ typedef struct {
   const ww_value *values;
 } ww_start;
 
-/* WW_PRE_CANDIDATE: the node asks for pre-votes, and is still in the term before. */
-typedef enum { WW_FOLLOWER = 0, WW_CANDIDATE, WW_LEADER, WW_PRE_CANDIDATE } ww_role;
-
 typedef struct {
   uint64_t term;
   uint32_t vote;
@@ -101,27 +167,26 @@ typedef struct {
   uint64_t commit;
 } ww_status;
 
-/* What a library may do beyond the functions that it has. */
-enum {
-  WW_LEASES = 2,          /* leaders may confirm reads by their lease */
-  WW_LATE_CALLBACKS = 32, /* `stored` may come late, and in another order than the writes */
-  WW_JOINT_CHANGES = 128, /* `change_members` can change several members at once */
-  WW_RESUMED_LEADERS = 256 /* a leader that restarts continues to lead in its term */
-};
-
 typedef struct {
   /* In kebab-case. */
   const char *name;
-  /* A sum of the constants above, or 0. */
+  /*
+   * A sum of features, or 0. The optional functions below add WW_READS, WW_CAMPAIGN, WW_TRANSFER, WW_SNAPSHOTS and
+   * WW_MEMBERSHIP themselves.
+   */
   uint32_t features;
   /* Set these if the library can't change the setting: 'y' if it is always on, 'n' if it is always off. */
   char fixed_pre_vote;
   char fixed_check_quorum;
-  /* The shortest election timeout that makes sense, for a library that waits for fixed times in some places. Messages take up to
-     10 ms, and syncs up to 20 ms. */
+  /*
+   * The shortest election timeout that makes sense, for a library that waits for fixed times in some places. Messages
+   * take up to 10 ms, and syncs up to 20 ms.
+   */
   uint64_t shortest_election_timeout_us;
-  /* How soon a leader returns that lost contact for a short time, as a number of election timeouts. It is checked with PreVote, and
-     if the election timeout is at least four seconds. 0: after very many. */
+  /*
+   * How soon a leader returns that lost contact for a short time, as a number of election timeouts. It is checked with
+   * PreVote, and if the election timeout is at least four seconds. 0: after very many.
+   */
   uint32_t leader_within_timeouts;
 
   /* Returns the node, which is passed to all other functions. */
@@ -149,16 +214,12 @@ typedef struct {
   void (*transfer)(void *node, uint32_t to);
   /* The library can drop the log up to this snapshot. It must write it first, and sends it to nodes that need it. */
   void (*compact)(void *node, const ww_entry *snapshot);
-  /* Starts a change to these members. Returns false if the library refused it. It is complete when they are given to
-     `ww_use_members`. */
+  /*
+   * Starts a change to these members. Returns false if the library refused it. It is complete when they are given to
+   * `ww_use_members`.
+   */
   bool (*change_members)(void *node, const ww_members *members);
 } ww_library;
-
-typedef enum {
-  WW_APPEND_ENTRIES = 0, WW_APPEND_ENTRIES_REPLY, WW_HEARTBEAT, WW_HEARTBEAT_REPLY, WW_REQUEST_VOTE, WW_REQUEST_VOTE_REPLY,
-  WW_REQUEST_PRE_VOTE, WW_REQUEST_PRE_VOTE_REPLY, WW_INSTALL_SNAPSHOT, WW_INSTALL_SNAPSHOT_REPLY, WW_TIMEOUT_NOW,
-  WW_READ_INDEX, WW_READ_INDEX_REPLY, WW_OTHER
-} ww_message_type;
 
 /* What a message means. Checkers compare it with what the node has written. */
 typedef struct {
@@ -196,8 +257,10 @@ static inline void ww_put_own_entry(ww_host *host, uint64_t index, uint64_t term
 /* Removes the entry at `index` and all later ones. */
 static inline void ww_put_truncate(ww_host *host, uint64_t index);
 static inline void ww_put_snapshot(ww_host *host, uint64_t index, uint64_t term, const void *data, uint32_t length);
-/* Keeps a text in UTF-8 under a key of the library itself, and replaces the previous one. Checkers do not look at values, so put a
-   state too, together with the last value of a new term or vote. */
+/*
+ * Keeps a text in UTF-8 under a key of the library itself, and replaces the previous one. Checkers do not look at
+ * values, so put a state too, together with the last value of a new term or vote.
+ */
 static inline void ww_put_value(ww_host *host, const char *key, const void *text, uint32_t length);
 /* Writes the records. `stored` is called with this number when they are durable, unless it is 0. */
 static inline void ww_write(ww_host *host, uint32_t write);
@@ -246,7 +309,58 @@ static inline ww_bytes ww_take_bytes(ww_reader *from);
 
 /* ---- The rest of this file connects the library to the simulator ---- */
 
-enum { WW_VERSION = 2 };
+/* generated: wire format */
+enum { WW_VERSION = 2, WW_STATUS_LENGTH = 25 };
+
+enum {
+  WW_EVENT_DESCRIBE = 0,
+  WW_EVENT_START = 1,
+  WW_EVENT_STOP = 2,
+  WW_EVENT_TICK = 3,
+  WW_EVENT_WAKE = 4,
+  WW_EVENT_RECEIVE = 5,
+  WW_EVENT_PROPOSE = 6,
+  WW_EVENT_READ = 7,
+  WW_EVENT_CAMPAIGN = 8,
+  WW_EVENT_TRANSFER = 9,
+  WW_EVENT_COMPACT = 10,
+  WW_EVENT_STORED = 11,
+  WW_EVENT_CHANGE_MEMBERS = 12,
+};
+
+enum {
+  WW_TO_SEND = 1,
+  WW_TO_PUT_STATE = 2,
+  WW_TO_PUT_ENTRY = 3,
+  WW_TO_PUT_TRUNCATE = 4,
+  WW_TO_PUT_SNAPSHOT = 5,
+  WW_TO_WRITE = 6,
+  WW_TO_WRITE_AND_WAIT = 7,
+  WW_TO_APPLY = 8,
+  WW_TO_CONFIRM_READ = 9,
+  WW_TO_WAKE_AT = 10,
+  WW_TO_NOTE = 11,
+  WW_TO_REFUSE = 12,
+  WW_TO_FAIL = 13,
+  WW_TO_USE_MEMBERS = 14,
+  WW_TO_PUT_VALUE = 15,
+};
+
+enum {
+  WW_FLAG_GRANTED = 1,
+  WW_FLAG_MATCHES = 2,
+  WW_FLAG_HAS_SNAPSHOT = 4,
+};
+/* end of generated */
+
+/* Adapters that were written for 0.7.0 may use these names. */
+enum {
+  WW_DESCRIBE = WW_EVENT_DESCRIBE, WW_START = WW_EVENT_START, WW_STOP = WW_EVENT_STOP, WW_TICK = WW_EVENT_TICK,
+  WW_WAKE = WW_EVENT_WAKE, WW_RECEIVE = WW_EVENT_RECEIVE, WW_PROPOSE = WW_EVENT_PROPOSE, WW_READ = WW_EVENT_READ,
+  WW_CAMPAIGN_NOW = WW_EVENT_CAMPAIGN, WW_TRANSFER_TO = WW_EVENT_TRANSFER, WW_COMPACT = WW_EVENT_COMPACT,
+  WW_STORED = WW_EVENT_STORED, WW_CHANGE_MEMBERS = WW_EVENT_CHANGE_MEMBERS, WW_TO_TRUNCATE = WW_TO_PUT_TRUNCATE,
+  WW_TO_WAIT = WW_TO_WRITE_AND_WAIT, WW_TO_CONFIRM = WW_TO_CONFIRM_READ, WW_TO_WAKE = WW_TO_WAKE_AT,
+};
 
 struct ww_host {
   void *node;
@@ -290,11 +404,6 @@ static inline void ww_add_bytes(ww_buffer *to, const void *data, uint32_t length
   ww_add(to, data, length);
 }
 
-enum {
-  WW_TO_SEND = 1, WW_TO_PUT_STATE, WW_TO_PUT_ENTRY, WW_TO_TRUNCATE, WW_TO_PUT_SNAPSHOT, WW_TO_WRITE, WW_TO_WAIT, WW_TO_APPLY,
-  WW_TO_CONFIRM, WW_TO_WAKE, WW_TO_NOTE, WW_TO_REFUSE, WW_TO_FAIL, WW_TO_USE_MEMBERS, WW_TO_PUT_VALUE
-};
-
 static inline uint64_t ww_now(const ww_host *host) { return host->now_us; }
 
 static inline uint32_t ww_random(ww_host *host, uint32_t limit) {
@@ -323,7 +432,9 @@ static inline void ww_send(ww_host *host, uint32_t to, const ww_about *about, co
   ww_add64(&ww_out, about->term);
   ww_add32(&ww_out, about->entry_count);
   ww_add64(&ww_out, about->last_entry_term);
-  ww_add8(&ww_out, (uint8_t)((about->granted ? 1 : 0) | (about->matches ? 2 : 0) | (about->snapshot_index > 0 ? 4 : 0)));
+  const int flags = (about->granted ? WW_FLAG_GRANTED : 0) | (about->matches ? WW_FLAG_MATCHES : 0)
+    | (about->snapshot_index > 0 ? WW_FLAG_HAS_SNAPSHOT : 0);
+  ww_add8(&ww_out, (uint8_t)flags);
   ww_add64(&ww_out, about->matches ? about->match_index : about->snapshot_index);
   ww_add64(&ww_out, about->snapshot_term);
   ww_add_bytes(&ww_out, body, length);
@@ -337,7 +448,9 @@ static inline void ww_put_state(ww_host *host, uint64_t term, uint32_t vote, uin
   ww_add64(&ww_out, commit);
 }
 
-static inline void ww_add_entry(uint8_t tag, uint64_t index, uint64_t term, bool is_own, const void *data, uint32_t length) {
+static inline void ww_add_entry(
+  uint8_t tag, uint64_t index, uint64_t term, bool is_own, const void *data, uint32_t length
+) {
   ww_add8(&ww_out, tag);
   ww_add64(&ww_out, index);
   ww_add64(&ww_out, term);
@@ -357,7 +470,7 @@ static inline void ww_put_own_entry(ww_host *host, uint64_t index, uint64_t term
 
 static inline void ww_put_truncate(ww_host *host, uint64_t index) {
   (void)host;
-  ww_add8(&ww_out, WW_TO_TRUNCATE);
+  ww_add8(&ww_out, WW_TO_PUT_TRUNCATE);
   ww_add64(&ww_out, index);
 }
 
@@ -381,7 +494,7 @@ static inline void ww_write(ww_host *host, uint32_t write) {
 
 static inline void ww_write_and_wait(ww_host *host) {
   (void)host;
-  ww_add8(&ww_out, WW_TO_WAIT);
+  ww_add8(&ww_out, WW_TO_WRITE_AND_WAIT);
 }
 
 static inline void ww_apply(ww_host *host, uint64_t index, const void *data, uint32_t length) {
@@ -407,14 +520,14 @@ static inline void ww_use_members(ww_host *host, uint64_t index, const ww_member
 
 static inline void ww_confirm_read(ww_host *host, uint32_t id, uint64_t index) {
   (void)host;
-  ww_add8(&ww_out, WW_TO_CONFIRM);
+  ww_add8(&ww_out, WW_TO_CONFIRM_READ);
   ww_add32(&ww_out, id);
   ww_add64(&ww_out, index);
 }
 
 static inline void ww_wake_at(ww_host *host, uint64_t us) {
   (void)host;
-  ww_add8(&ww_out, WW_TO_WAKE);
+  ww_add8(&ww_out, WW_TO_WAKE_AT);
   ww_add64(&ww_out, us);
 }
 
@@ -543,20 +656,60 @@ static inline ww_host *ww_host_of(uint32_t node) {
 
 /* The wire format has a bit for each optional function, too. */
 static inline uint32_t ww_features(const ww_library *library) {
-  return library->features | (library->read != NULL ? 1u : 0u) | (library->campaign != NULL ? 4u : 0u)
-    | (library->transfer != NULL ? 8u : 0u) | (library->compact != NULL ? 16u : 0u) | (library->change_members != NULL ? 64u : 0u);
+  uint32_t features = library->features;
+  if (library->read != NULL) features |= WW_READS;
+  if (library->campaign != NULL) features |= WW_CAMPAIGN;
+  if (library->transfer != NULL) features |= WW_TRANSFER;
+  if (library->compact != NULL) features |= WW_SNAPSHOTS;
+  if (library->change_members != NULL) features |= WW_MEMBERSHIP;
+  return features;
 }
 
-enum {
-  WW_DESCRIBE = 0, WW_START, WW_STOP, WW_TICK, WW_WAKE, WW_RECEIVE, WW_PROPOSE, WW_READ, WW_CAMPAIGN_NOW, WW_TRANSFER_TO, WW_COMPACT,
-  WW_STORED, WW_CHANGE_MEMBERS
-};
+/* Calls the function of the library that belongs to the event. */
+static inline void ww_act(const ww_library *library, ww_host *host, uint8_t event, ww_reader *in) {
+  switch (event) {
+    case WW_EVENT_START: ww_begin_node(library, host, in); break;
+    case WW_EVENT_TICK: library->tick(host->node); break;
+    case WW_EVENT_WAKE: library->wake(host->node); break;
+    case WW_EVENT_RECEIVE: {
+      const uint32_t from = ww_take32(in);
+      library->receive(host->node, from, ww_take_bytes(in));
+      break;
+    }
+    case WW_EVENT_PROPOSE:
+      if (!library->propose(host->node, ww_take_bytes(in))) ww_add8(&ww_out, WW_TO_REFUSE);
+      break;
+    case WW_EVENT_READ:
+      if (library->read != NULL) library->read(host->node, ww_take32(in));
+      break;
+    case WW_EVENT_CAMPAIGN:
+      if (library->campaign != NULL) library->campaign(host->node);
+      break;
+    case WW_EVENT_TRANSFER:
+      if (library->transfer != NULL) library->transfer(host->node, ww_take32(in));
+      break;
+    case WW_EVENT_COMPACT: {
+      const ww_entry snapshot = ww_take_entry(in);
+      if (library->compact != NULL) library->compact(host->node, &snapshot);
+      break;
+    }
+    case WW_EVENT_CHANGE_MEMBERS: {
+      const ww_members members = ww_take_members(in);
+      if (library->change_members == NULL || !library->change_members(host->node, &members))
+        ww_add8(&ww_out, WW_TO_REFUSE);
+      ww_free_members(&members);
+      break;
+    }
+    case WW_EVENT_STORED: library->stored(host->node, ww_take32(in)); break;
+    default: ww_fail(host, "this version of whitewater.h does not know the event");
+  }
+}
 
 /* Handles one event. The status of the node stands first in the answer, so its place is kept free. */
 static inline void ww_handle(const ww_library *library, ww_reader *in) {
   const uint8_t event = ww_take8(in);
   const uint32_t number = ww_take32(in);
-  if (event == WW_DESCRIBE) {
+  if (event == WW_EVENT_DESCRIBE) {
     ww_add32(&ww_out, WW_VERSION);
     ww_add_bytes(&ww_out, library->name, (uint32_t)strlen(library->name));
     ww_add32(&ww_out, ww_features(library));
@@ -568,7 +721,7 @@ static inline void ww_handle(const ww_library *library, ww_reader *in) {
     return;
   }
   ww_host *host = ww_host_of(number);
-  if (event == WW_STOP) {
+  if (event == WW_EVENT_STOP) {
     if (library->stop != NULL) library->stop(host->node);
     free(host);
     ww_all.hosts[number] = NULL;
@@ -576,43 +729,9 @@ static inline void ww_handle(const ww_library *library, ww_reader *in) {
   }
   host->now_us = ww_take64(in);
   ww_out.length = 0;
-  static const uint8_t place[25] = { 0 };
+  static const uint8_t place[WW_STATUS_LENGTH] = { 0 };
   ww_add(&ww_out, place, sizeof place);
-  switch (event) {
-    case WW_START: ww_begin_node(library, host, in); break;
-    case WW_TICK: library->tick(host->node); break;
-    case WW_WAKE: library->wake(host->node); break;
-    case WW_RECEIVE: {
-      const uint32_t from = ww_take32(in);
-      library->receive(host->node, from, ww_take_bytes(in));
-      break;
-    }
-    case WW_PROPOSE:
-      if (!library->propose(host->node, ww_take_bytes(in))) ww_add8(&ww_out, WW_TO_REFUSE);
-      break;
-    case WW_READ:
-      if (library->read != NULL) library->read(host->node, ww_take32(in));
-      break;
-    case WW_CAMPAIGN_NOW:
-      if (library->campaign != NULL) library->campaign(host->node);
-      break;
-    case WW_TRANSFER_TO:
-      if (library->transfer != NULL) library->transfer(host->node, ww_take32(in));
-      break;
-    case WW_COMPACT: {
-      const ww_entry snapshot = ww_take_entry(in);
-      if (library->compact != NULL) library->compact(host->node, &snapshot);
-      break;
-    }
-    case WW_CHANGE_MEMBERS: {
-      const ww_members members = ww_take_members(in);
-      if (library->change_members == NULL || !library->change_members(host->node, &members)) ww_add8(&ww_out, WW_TO_REFUSE);
-      ww_free_members(&members);
-      break;
-    }
-    case WW_STORED: library->stored(host->node, ww_take32(in)); break;
-    default: ww_fail(host, "this version of whitewater.h does not know the event");
-  }
+  ww_act(library, host, event, in);
   const ww_status status = library->status(host->node);
   const uint32_t length = ww_out.length;
   ww_out.length = 0;
@@ -628,7 +747,9 @@ static inline void ww_handle(const ww_library *library, ww_reader *in) {
  * Returns the length of the answer. If it is longer than `capacity`, a call without a request returns the same answer
  * again.
  */
-static inline uint32_t ww_call(const ww_library *library, const uint8_t *request, uint32_t length, uint8_t *answer, uint32_t capacity) {
+static inline uint32_t ww_call(
+  const ww_library *library, const uint8_t *request, uint32_t length, uint8_t *answer, uint32_t capacity
+) {
   if (length > 0) {
     ww_reader in = { request };
     ww_out.length = 0;

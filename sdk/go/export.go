@@ -22,7 +22,7 @@ func (c clock) now() uint64 { return uint64(c) }
 func Export(exported Library) { library = exported }
 
 // WriteAndWait writes the records too. Everything that the node requests after it happens only when they are durable.
-func (h *Host) WriteAndWait() { out.begin(toWait).end() }
+func (h *Host) WriteAndWait() { out.begin(toWriteAndWait).end() }
 
 //export whitewater_call
 func whitewater_call(request *C.uint8_t, length C.uint32_t, answer *C.uint8_t, capacity C.uint32_t) C.uint32_t {
@@ -35,17 +35,14 @@ func whitewater_call(request *C.uint8_t, length C.uint32_t, answer *C.uint8_t, c
 	return C.uint32_t(len(out.bytes))
 }
 
-// The status of the node stands first in the answer, so its place is kept free.
-const statusLength = 25
-
 func handle(in reader) {
 	event, number := in.u8(), in.u32()
 	out.bytes = out.bytes[:0]
 	switch event {
-	case describe:
+	case eventDescribe:
 		describeLibrary()
 		return
-	case stop:
+	case eventStop:
 		if node, ok := hosts[number].node.(Stopper); ok {
 			node.Stop()
 		}
@@ -53,18 +50,19 @@ func handle(in reader) {
 		return
 	}
 	now := in.u64()
+	// The status of the node stands first in the answer, so its place is kept free.
 	out.bytes = append(out.bytes, make([]byte, statusLength)...)
 	defer func() {
 		if reason := recover(); reason != nil {
 			out.fail(reason)
 		}
 	}()
-	if event == start {
+	if event == eventStart {
 		hosts[number] = &Host{}
 	}
 	host := hosts[number]
 	host.clock = clock(now)
-	if event == start {
+	if event == eventStart {
 		host.node = library.Start(host, readStart(host, &in))
 	} else {
 		act(host, event, &in)

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"io"
 	"os"
+	"slices"
 	"time"
 )
 
@@ -107,11 +108,11 @@ func handle(in reader) {
 		}
 	}()
 	event, _ := in.u8(), in.u32()
-	if event == describe {
+	if event == eventDescribe {
 		describeLibrary()
 		return
 	}
-	if event == stop {
+	if event == eventStop {
 		if node, ok := host.node.(Stopper); ok {
 			node.Stop()
 		}
@@ -119,17 +120,17 @@ func handle(in reader) {
 	}
 	now := in.u64()
 	switch {
-	case event == start:
+	case event == eventStart:
 		host = &Host{clock: clock{time.Now(), now}}
 		s := readStart(host, &in)
 		host.status = Status{Term: s.Term, Vote: s.Vote, Commit: s.Commit}
 		host.node = library.Start(host, s)
-	case event == stored && isAwaited(&in):
-	case event == wake:
+	case event == eventStored && isAwaited(&in):
+	case event == eventWake:
 		// The timers of the program have woken it up already.
 	case host.node != nil:
 		act(host, event, &in)
-	case event == propose || event == changeMembers:
+	case slices.Contains(refusable, event):
 		out.refuse(out.event)
 	}
 }

@@ -6,43 +6,7 @@ import (
 	"sync"
 )
 
-// This file reads events and writes answers. The format is that of whitewater.h.
-
-const version = 2
-
-const (
-	describe byte = iota
-	start
-	stop
-	tick
-	wake
-	receive
-	propose
-	read
-	campaign
-	transfer
-	compact
-	stored
-	changeMembers
-)
-
-const (
-	toSend byte = iota + 1
-	toPutState
-	toPutEntry
-	toTruncate
-	toPutSnapshot
-	toWrite
-	toWait
-	toApply
-	toConfirm
-	toWake
-	toNote
-	toRefuse
-	toFail
-	toUseMembers
-	toPutValue
-)
+// This file reads events and writes answers. docs/reference/binary-interface.md describes the format.
 
 type writer struct{ bytes []byte }
 
@@ -188,36 +152,4 @@ func readStart(host *Host, in *reader) Start {
 		s.Values[key] = string(in.data())
 	}
 	return s
-}
-
-func act(host *Host, event byte, in *reader) {
-	number := out.event
-	switch event {
-	case tick:
-		host.node.(Ticker).Tick()
-	case wake:
-		host.node.(Waker).Wake()
-	case receive:
-		host.node.Receive(in.u32(), in.data())
-	case propose:
-		if !host.node.Propose(append([]byte(nil), in.data()...)) {
-			out.refuse(number)
-		}
-	case read:
-		host.node.(Reader).Read(in.u32())
-	case campaign:
-		host.node.(Campaigner).Campaign()
-	case transfer:
-		host.node.(Transferrer).Transfer(in.u32())
-	case compact:
-		host.node.(Compacter).Compact(in.entry())
-	case changeMembers:
-		if !host.node.(MemberChanger).ChangeMembers(in.members()) {
-			out.refuse(number)
-		}
-	case stored:
-		host.node.(Storer).Stored(in.u32())
-	default:
-		panic(fmt.Sprintf("this version of the package whitewater does not know event %d", event))
-	}
 }

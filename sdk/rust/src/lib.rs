@@ -27,12 +27,17 @@
 //! its message. The hash maps of the standard library have a random order, so use `BTreeMap` where the order matters.
 
 use std::collections::BTreeMap;
-use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
-use std::sync::Arc;
 
+mod constants;
+mod export;
+mod host;
+mod node;
 mod wire;
 
-pub use wire::call;
+pub use constants::{features, MessageType, Role};
+pub use export::call;
+pub use host::Host;
+pub use node::Node;
 
 /// Describes a Raft library.
 pub struct Library {
@@ -68,27 +73,6 @@ impl Default for Library {
             leader_within_timeouts: 0,
         }
     }
-}
-
-pub mod features {
-    /// [`crate::Node::read`]
-    pub const READS: u32 = 1;
-    /// Leaders may confirm reads by their lease.
-    pub const LEASES: u32 = 2;
-    /// [`crate::Node::campaign`]
-    pub const CAMPAIGN: u32 = 4;
-    /// [`crate::Node::transfer`]
-    pub const TRANSFER: u32 = 8;
-    /// [`crate::Node::compact`]
-    pub const SNAPSHOTS: u32 = 16;
-    /// [`crate::Node::stored`] may be called late, and in another order than the writes.
-    pub const LATE_CALLBACKS: u32 = 32;
-    /// [`crate::Node::change_members`]
-    pub const MEMBERSHIP: u32 = 64;
-    /// [`crate::Node::change_members`] can change several members at once.
-    pub const JOINT_CHANGES: u32 = 128;
-    /// A leader that restarts continues to lead in its term.
-    pub const RESUMED_LEADERS: u32 = 256;
 }
 
 /// What a node knows when it starts.
@@ -144,35 +128,6 @@ pub struct Entry {
     pub is_own: bool,
 }
 
-/// A node of the library. Only the first three methods are required. It is dropped when it crashes and at the end of
-/// the run.
-pub trait Node {
-    fn status(&self) -> Status;
-    /// Another node has sent this with [`Host::send`].
-    fn receive(&mut self, from: u64, body: &[u8]);
-    /// Adds an entry to the log of a leader. Returns false if it certainly has no effect.
-    fn propose(&mut self, data: &[u8]) -> bool;
-    /// Another `tick_us` has passed.
-    fn tick(&mut self) {}
-    /// The time of [`Host::wake_at`] has come.
-    fn wake(&mut self) {}
-    /// The write with this number is durable.
-    fn stored(&mut self, _write: u32) {}
-    /// A client reads. Call [`Host::confirm_read`] with the same number.
-    fn read(&mut self, _id: u32) {}
-    /// Starts an election now.
-    fn campaign(&mut self) {}
-    /// Hands the leadership over.
-    fn transfer(&mut self, _to: u64) {}
-    /// The library can drop the log up to this snapshot. It must write it first, and sends it to nodes that need it.
-    fn compact(&mut self, _snapshot: Entry) {}
-    /// Starts a change to these members. Returns false if the library refused it. The change is complete when the node
-    /// has given them to [`Host::use_members`].
-    fn change_members(&mut self, _members: Members) -> bool {
-        false
-    }
-}
-
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Status {
     pub term: u64,
@@ -180,34 +135,6 @@ pub struct Status {
     pub role: Role,
     pub leader: Option<u64>,
     pub commit: u64,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Role {
-    Follower = 0,
-    Candidate = 1,
-    Leader = 2,
-    /// The node asks for pre-votes, and is still in the term before.
-    PreCandidate = 3,
-}
-
-/// The names of the paper.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum MessageType {
-    AppendEntries = 0,
-    AppendEntriesReply,
-    Heartbeat,
-    HeartbeatReply,
-    RequestVote,
-    RequestVoteReply,
-    RequestPreVote,
-    RequestPreVoteReply,
-    InstallSnapshot,
-    InstallSnapshotReply,
-    TimeoutNow,
-    ReadIndex,
-    ReadIndexReply,
-    Other,
 }
 
 /// What a message means. Checkers compare it with what the node has written.
@@ -230,41 +157,5 @@ pub struct About {
 impl About {
     pub fn new(kind: MessageType, term: u64) -> Self {
         About { kind, term, entry_count: 0, last_entry_term: 0, granted: false, match_index: None, snapshot: None }
-    }
-}
-
-/// What a node can use and request. Clones belong to the same node. It is `Send` and `Sync` because loggers and storage
-/// traits often demand that, but there is only one thread.
-#[derive(Clone)]
-pub struct Host {
-    pub(crate) now: Arc<AtomicU64>,
-    pub(crate) random: Arc<AtomicU64>,
-    pub(crate) is_steady: bool,
-}
-
-impl Host {
-    /// The node's monotonic clock in microseconds.
-    pub fn now(&self) -> u64 {
-        self.now.load(Relaxed)
-    }
-
-    /// A random number.
-    pub fn random(&self) -> u64 {
-        if self.is_steady {
-            // Each number is the previous one plus the golden ratio, so that no node is always the first to time out.
-            let number = self.random.load(Relaxed);
-            self.random.store(u64::from((number as u32).wrapping_add(0x9e37_79b9)), Relaxed);
-            return number << 32;
-        }
-        let state = self.random.load(Relaxed).wrapping_add(0x9e37_79b9_7f4a_7c15);
-        self.random.store(state, Relaxed);
-        let mixed = (state ^ (state >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        mixed ^ (mixed >> 31)
-    }
-
-    /// A random number from 0 up to, but not including, `limit`.
-    pub fn random_below(&self, limit: u64) -> u64 {
-        ((u128::from(self.random()) * u128::from(limit)) >> 64) as u64
     }
 }

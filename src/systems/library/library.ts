@@ -4,6 +4,8 @@
  *
  * The library must be driven from outside: it receives one event at a time, and calls methods of its host to send,
  * write or apply something. It must not use clocks, random numbers or I/O of its own.
+ *
+ * `npm run generate` writes the parts that are marked as generated, from `runtimes/binary-interface/table.ts`.
  */
 import type { Configuration } from '../../facts/contract.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
@@ -37,16 +39,22 @@ export interface RaftLibrary<Body = unknown> {
   readonly leaderWithinTimeouts?: number;
 }
 
+// generated: features
 /**
- * - `reads`: a node can confirm a read without adding it to the log (`LibraryNode.read`).
- * - `leases`: a leader may confirm reads by its lease, without asking other nodes. It includes `reads`.
- * - `campaign`: a node can be told to start an election now.
- * - `transfer`: a leader can hand over its leadership.
- * - `snapshots`: the library can compact its log.
- * - `membership`: a leader can add or remove one member at a time, also as a learner, which has no vote.
- * - `joint-changes`: a leader can change several members at once. It includes `membership`.
- * - `late-callbacks`: the callbacks of writes may come late, and in another order than the writes.
- * - `resumed-leaders`: a leader that restarts continues to lead in its term, without a new election.
+ * What a library can do beyond elections and replication.
+ *
+ * - `reads`: A node can confirm a read without adding it to the log. Needs `LibraryNode.read`.
+ * - `leases`: A leader may confirm reads by its lease, without asking other nodes. It includes `reads`. Needs
+ *   `LibraryNode.read`.
+ * - `campaign`: A node can start an election on request. Needs `LibraryNode.campaign`.
+ * - `transfer`: A leader can hand over its leadership. Needs `LibraryNode.transfer`.
+ * - `snapshots`: The library can compact its log. Needs `LibraryNode.compact`.
+ * - `late-callbacks`: The callbacks of writes may come late, and in another order than the writes.
+ * - `membership`: A leader can add or remove one member at a time, also as a learner, which has no vote. Needs
+ *   `LibraryNode.changeMembers`.
+ * - `joint-changes`: A leader can change several members at once. It includes `membership`. Needs
+ *   `LibraryNode.changeMembers`.
+ * - `resumed-leaders`: A leader that restarts continues to lead in its term, without a new election.
  */
 export type LibraryFeature =
   | 'reads'
@@ -54,10 +62,11 @@ export type LibraryFeature =
   | 'campaign'
   | 'transfer'
   | 'snapshots'
+  | 'late-callbacks'
   | 'membership'
   | 'joint-changes'
-  | 'late-callbacks'
   | 'resumed-leaders';
+// end of generated
 
 /** The settings of a run that the library should use. */
 export interface LibrarySettings {
@@ -80,6 +89,7 @@ export interface LibrarySettings {
 /** A node of the library. The host calls one method for each event, and then `status`. */
 export interface LibraryNode<Body = unknown> {
   status(): LibraryStatus;
+  // generated: methods
   /** Another `tickUs` has passed. Without this method there are no ticks, and the library uses `host.wakeAt`. */
   tick?(): void;
   /** The time that was given to `host.wakeAt` has come. */
@@ -101,16 +111,17 @@ export interface LibraryNode<Body = unknown> {
   /** Hands the leadership over to another node. Only called on a leader. */
   transfer?(to: NodeId): void;
   /**
+   * The host has taken a snapshot, so the library can drop the log up to `snapshot.index`. It must write the snapshot
+   * first, and sends it to followers that need these entries.
+   */
+  compact?(snapshot: LibrarySnapshot): void;
+  /**
    * Starts a change to these members, by one entry of the log or several. Called on a leader whose members differ from
    * these, when no change is under way. Returns false if the library refused it. The change is complete when the node
    * has called `host.useMembers` with these members.
    */
   changeMembers?(members: LibraryMembers): boolean | void;
-  /**
-   * The host has taken a snapshot, so the library can drop the log up to `snapshot.index`. It must write the snapshot
-   * first, and sends it to followers that need these entries.
-   */
-  compact?(snapshot: LibrarySnapshot): void;
+  // end of generated
   /** The node has crashed, or the run is over. Release what the garbage collector does not know. */
   stop?(): void;
 }
@@ -203,25 +214,41 @@ export interface MessageAbout {
   readonly snapshot?: { readonly index: number; readonly term: number };
 }
 
-/** The names of the paper. `heartbeat` is a message that has no entries and is not `appendEntries`. */
-export type LibraryMessageType = (typeof MESSAGE_TYPES)[number];
-
-export const MESSAGE_TYPES = [
-  'appendEntries',
-  'appendEntriesReply',
-  'heartbeat',
-  'heartbeatReply',
-  'requestVote',
-  'requestVoteReply',
-  'requestPreVote',
-  'requestPreVoteReply',
-  'installSnapshot',
-  'installSnapshotReply',
-  'timeoutNow',
-  'readIndex',
-  'readIndexReply',
-  'other',
-] as const;
+// generated: message types
+/**
+ * The types of messages, with the names of the paper.
+ *
+ * - `appendEntries`: A leader sends entries, or checks the log of a follower.
+ * - `appendEntriesReply`: A follower accepts or rejects entries.
+ * - `heartbeat`: A message of a leader that has no entries and is not `appendEntries`.
+ * - `heartbeatReply`: A follower answers a heartbeat.
+ * - `requestVote`: A candidate asks for a vote.
+ * - `requestVoteReply`: A node grants or refuses its vote.
+ * - `requestPreVote`: A node asks whether it would get a vote in the next term.
+ * - `requestPreVoteReply`: A node grants or refuses a pre-vote.
+ * - `installSnapshot`: A leader sends a snapshot.
+ * - `installSnapshotReply`: A follower accepts or rejects a snapshot.
+ * - `timeoutNow`: A leader asks its successor to start an election.
+ * - `readIndex`: A follower asks the leader for the index of a read.
+ * - `readIndexReply`: A leader sends the index of a read.
+ * - `other`: Any other message.
+ */
+export type LibraryMessageType =
+  | 'appendEntries'
+  | 'appendEntriesReply'
+  | 'heartbeat'
+  | 'heartbeatReply'
+  | 'requestVote'
+  | 'requestVoteReply'
+  | 'requestPreVote'
+  | 'requestPreVoteReply'
+  | 'installSnapshot'
+  | 'installSnapshotReply'
+  | 'timeoutNow'
+  | 'readIndex'
+  | 'readIndexReply'
+  | 'other';
+// end of generated
 
 export type LibraryRecord =
   /** Replaces the previous state. `leads`: the node has won the election of this term. Absent: false. */
