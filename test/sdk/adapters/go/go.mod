@@ -1,0 +1,7 @@
+module conformance
+
+go 1.21
+
+require whitewater v0.0.0
+
+replace whitewater => ../../../../sdk/go

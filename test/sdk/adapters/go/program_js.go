@@ -1,0 +1,5 @@
+package main
+
+import "whitewater"
+
+func main() { whitewater.Serve(library) }
