@@ -1,6 +1,6 @@
 /**
  * Draws the settings of the nodes, the requests of the clients and the pace of the operator. Attacks on critical
- * moments are in `attacks/`. What single profiles draw differently is in `profiles.ts`.
+ * moments are in `attacks/`. What single profiles draw differently is in `profiles/`.
  */
 import type { Stream } from '../../base/random.ts';
 import type { Json, Latency, OperatorSettings } from '../../kernel/plan.ts';
@@ -165,4 +165,9 @@ function drawOperator(stream: Stream, settings: ConsensusSettings): OperatorSett
 /** From half of the median to twice the median. */
 export function paceAround(medianUs: Micros): Latency {
   return { minUs: Math.floor(medianUs / 2), medianUs, tailPpm: 0, maxUs: 2 * medianUs };
+}
+
+/** A pace of about `times` operations in two election timeouts. */
+export function paceOf(timeoutUs: Micros, times: number): Latency {
+  return paceAround(Math.max(2, Math.floor((2 * timeoutUs) / times)));
 }
