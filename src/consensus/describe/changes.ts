@@ -1,8 +1,8 @@
 /**
  * Describes how each step has changed a node, with the causes of each change, for timelines and explanations. The
- * changes are those that the facts about the step tell.
+ * changes follow from the facts about the step.
  */
-import type { Configuration, LogEntry, Meaning, NodeContract, NodeState } from '../../facts/contract.ts';
+import type { Configuration, Meaning, NodeContract, NodeState } from '../../facts/contract.ts';
 import { Facts } from '../../facts/facts.ts';
 import { Mirrors } from '../../facts/observe/mirrors.ts';
 import { isVoter } from '../../facts/quorum.ts';
@@ -10,12 +10,11 @@ import type { NodeView, Role } from '../../facts/views.ts';
 import type { Change } from '../../kernel/trace.ts';
 import type { NodeEvent, NodeId } from '../../protocol.ts';
 import type { ChangeTeller } from '../../system-interface/system.ts';
-import { candidacyOf, entriesOf, entryOf, leadOf, matchOf, tallyOf, voteOf } from './aspects.ts';
-import { type EarlierLife, describeStart } from './start.ts';
-import { describeConfiguration, describeSnapshot, describeTally } from './words.ts';
-
-/** Describes the command of a log entry. */
-export type DescribeCommand = (command: unknown) => string;
+import { candidacyOf, entryOf, leadOf, matchOf, tallyOf, voteOf } from './aspects.ts';
+import { describeAppended, type DescribeCommand, describeInstalled, describeTruncated } from './log-changes.ts';
+import { describeCandidate, describeFollower, describeLeader } from './role-changes.ts';
+import { describeStart, type EarlierLife } from './start.ts';
+import { describeConfiguration, describeTally } from './words.ts';
 
 export function changesOf(contract: NodeContract, describeCommand: DescribeCommand): ChangeTeller {
   const step = new StepChanges(describeCommand);
@@ -58,7 +57,7 @@ function lifeOf({ currentTerm: term, votedFor, log: { lastIndex } }: NodeView): 
  */
 const NO_EVENT: NodeEvent = { type: 'timer', nowUs: 0, wallUs: 0, timer: '' };
 
-/** What the facts of a step do not tell. */
+/** What the facts of a step do not contain. */
 interface Step {
   /** The node after the step. */
   readonly view: NodeState;
@@ -70,9 +69,9 @@ interface Step {
 }
 
 /** How the log has changed: the first index that was removed, and the first one that was appended. */
-export type LogChange = Pick<EarlierLife, 'removedFrom' | 'appendedFrom'>;
+type LogChange = Pick<EarlierLife, 'removedFrom' | 'appendedFrom'>;
 
-/** Collects the changes of one step by subject, in the order in which Raft proceeds. */
+/** Collects the changes of one step by subject, in the order in which a node proceeds. */
 class StepChanges {
   readonly nextIndexes = new Map<NodeId, ReadonlyMap<NodeId, number>>();
   log: LogChange = { removedFrom: null, appendedFrom: null };
@@ -106,15 +105,13 @@ class StepChanges {
     this.log = { removedFrom: null, appendedFrom: null };
     this.roleBefore = null;
     this.installed = null;
-    [this.role, this.votes, this.configuration, this.progress, this.commit, this.transfer, this.snapshot] = [
-      [],
-      [],
-      [],
-      [],
-      [],
-      [],
-      [],
-    ];
+    this.role = [];
+    this.votes = [];
+    this.configuration = [];
+    this.progress = [];
+    this.commit = [];
+    this.transfer = [];
+    this.snapshot = [];
   }
 
   finish(node: NodeView): readonly Change[] {
@@ -134,6 +131,7 @@ class StepChanges {
     const matched = isLeader ? progress : [];
     if (installed !== null)
       return [...role, ...votes, ...installed, ...configuration, ...lowered, ...matched, ...transfer];
+    const { removedFrom, appendedFrom } = this.log;
     const base = node.log.firstIndex - 1;
     const compacted =
       base === step.baseIndex
@@ -142,7 +140,8 @@ class StepChanges {
     return [
       ...role,
       ...votes,
-      ...this.describeLog(node, step.view),
+      ...(removedFrom === null ? [] : [describeTruncated(node, removedFrom, this.removed)]),
+      ...(appendedFrom === null ? [] : [describeAppended(node, step.view.log, appendedFrom, this.describeCommand)]),
       ...configuration,
       ...lowered,
       ...matched,
@@ -163,20 +162,8 @@ class StepChanges {
       if (node.role === 'candidate') this.role = [describeCandidate(node)];
       else if (node.role === 'follower') this.role = [describeFollower(node, this.isRemoved(node), from, fromTerm)];
     },
-    onLeader: ({ currentTerm, log }, votes, _journal, resumes = false) => {
-      this.role = [
-        {
-          text: resumes
-            ? `continues as leader of term ${currentTerm}`
-            : 'becomes leader of term ' +
-              `${currentTerm}${votes.length === 0 ? '' : ` (votes: ${votes.toSorted((a, b) => a - b).join(', ')})`}`,
-          sets: ['role', leadOf(currentTerm)],
-          // The other nodes must follow its log as it is at this moment.
-          needs: [tallyOf(currentTerm), 'configuration', entryOf(log.lastIndex)],
-          heard: [voteOf(currentTerm)],
-          lacks: [entryOf(log.lastIndex + 1)],
-        },
-      ];
+    onLeader: (node, votes, _journal, resumes = false) => {
+      this.role = [describeLeader(node, votes, resumes)];
     },
     onLeaderNamed: ({ id, role, leader, currentTerm }) => {
       if (role !== 'follower' || leader === id) return;
@@ -219,19 +206,8 @@ class StepChanges {
     onAppend: (_node, index) => {
       if (this.log.appendedFrom === null) this.log = { ...this.log, appendedFrom: index };
     },
-    onSnapshotInstalled: ({ currentTerm, log }, snapshot) => {
-      const { view } = this.step ?? {};
-      const kept = (view?.log.lastIndex ?? 0) - (view?.log.baseIndex ?? 0);
-      const behind = kept === 0 ? '' : ` (keeps its log entries up to index ${view?.log.lastIndex ?? 0})`;
-      const gone = kept === 0 ? Math.max(log.lastIndex, snapshot.index) : snapshot.index;
-      this.installed = [
-        {
-          text: `installs ${describeSnapshot(snapshot)}${behind}`,
-          sets: ['snapshot', 'commit', ...entriesOf(1, gone)],
-          needs: [],
-          heard: [leadOf(currentTerm), 'snapshot'],
-        },
-      ];
+    onSnapshotInstalled: (node, snapshot) => {
+      this.installed = [describeInstalled(node, snapshot, this.step?.view.log)];
     },
     onConfiguration: (_node, previous, used) => {
       const words = describeConfiguration(used);
@@ -287,68 +263,4 @@ class StepChanges {
     this.log = { ...this.log, removedFrom: fromIndex };
     this.removed = last;
   }
-
-  private describeLog({ role, currentTerm }: NodeView, { log }: NodeState): readonly Change[] {
-    const { removedFrom, appendedFrom } = this.log;
-    const lead = leadOf(currentTerm);
-    const described: Change[] = [];
-    if (removedFrom !== null) {
-      const count = this.removed - removedFrom + 1;
-      const entries = entriesOf(removedFrom, this.removed);
-      const text =
-        `truncates its log from index ${removedFrom} (removes ` + `${count === 1 ? '1 entry' : `${count} entries`})`;
-      described.push({ text, sets: entries, needs: entries, heard: [lead] });
-    }
-    if (appendedFrom !== null) {
-      const sets = entriesOf(appendedFrom, log.lastIndex);
-      const source = role === 'leader' ? { needs: [lead], heard: [] } : { needs: [], heard: [lead, ...sets] };
-      const entries = Array.from(sets, (_, i) => log.entryAt(appendedFrom + i));
-      described.push({ text: this.describeAppended(entries, appendedFrom), sets, ...source });
-    }
-    return described;
-  }
-
-  private describeAppended(entries: readonly LogEntry[], first: number): string {
-    const [only] = entries;
-    if (entries.length === 1 && only !== undefined)
-      return `appends entry ${first} (term ${only.term}, ${this.describeCommand(only.command)})`;
-    return (
-      `appends entries ${first} ` +
-      `to ${first + entries.length - 1} (terms ${entries.map(({ term }) => term).join(' ')})`
-    );
-  }
-}
-
-function describeCandidate({ id, votedFor, currentTerm }: NodeView): Change {
-  const votes = votedFor === id;
-  return {
-    text: `becomes candidate of term ${currentTerm}${votes ? ' (votes for itself)' : ''}`,
-    sets: ['term', 'role', candidacyOf(currentTerm), tallyOf(currentTerm), ...(votes ? [voteOf(currentTerm)] : [])],
-    needs: [voteOf(currentTerm)],
-    heard: ['transfer'],
-  };
-}
-
-/** A candidate or leader has become a follower. */
-function describeFollower({ currentTerm }: NodeView, isRemoved: boolean, from: Role, fromTerm: number): Change {
-  const isLeader = from === 'leader';
-  if (currentTerm !== fromTerm) {
-    const what = isLeader ? `steps down as leader of term ${fromTerm}` : `gives up its candidacy in term ${fromTerm}`;
-    return { text: `${what} (new term: ${currentTerm})`, sets: ['term', 'role'], needs: [], heard: ['term'] };
-  }
-  if (!isLeader) {
-    return {
-      text: `gives up its candidacy in term ${currentTerm}`,
-      sets: ['role'],
-      needs: [],
-      heard: [leadOf(currentTerm)],
-    };
-  }
-  const why = isRemoved ? 'it is no longer a voter' : 'it does not hear from a majority';
-  return {
-    text: `steps down as leader of term ${currentTerm} because ${why}`,
-    sets: ['role'],
-    needs: ['configuration'],
-    heard: [],
-  };
 }

@@ -9,7 +9,7 @@ import type { Role } from '../../facts/views.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { LogCell, NodePicture, PeerPicture, Pictures } from '../../system-interface/picture.ts';
 import { SharedLog } from '../../system-interface/shared-log.ts';
-import type { DescribeCommand } from './changes.ts';
+import type { DescribeCommand } from './log-changes.ts';
 
 export function picturesOf(contract: NodeContract, describeCommand: DescribeCommand): Pictures {
   const journals = new Map<NodeId, JournalMirror>();
