@@ -1,6 +1,6 @@
 /**
- * Draws random plans for a library: those of `consensus/plans/`, limited to what the library can do. The profiles keep their names
- * and their faults.
+ * Draws random plans for a library: those of `consensus/plans/`, limited to what the library can do. The profiles keep
+ * their names and their faults.
  */
 import { isPlain } from '../../base/equal.ts';
 import type { ConsensusSettings } from '../../consensus/log/settings.ts';

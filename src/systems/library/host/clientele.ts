@@ -13,7 +13,7 @@ import type { Hosted, HostedEffect, HostedState } from '../vocabulary.ts';
 import { type ConfirmedRead, HostedReads } from './hosted-reads.ts';
 import { MemberChanges } from './member-changes.ts';
 import type { Adopted } from './member-history.ts';
-import type { Proposals } from './proposals.ts';
+import { ContractError, type Proposals } from './proposals.ts';
 import type { Replica } from './replica.ts';
 
 /** A leader gives up a change of the members after this many election timeouts. */
@@ -127,8 +127,16 @@ export class Clientele {
     this.giveUpChange();
   }
 
+  /** Handles the timers that requests have set. */
+  expire(timer: string): void {
+    if (timer === 'read') this.askAgain();
+    else if (timer === 'transfer') this.giveUpTransfer();
+    else if (timer === 'change') this.giveUpChange();
+    else throw new ContractError(`an unknown timer fired: ${timer}`);
+  }
+
   /** The library may still complete the change. */
-  giveUpChange(): void {
+  private giveUpChange(): void {
     const request = this.changes.giveUp();
     if (request !== null) this.reply(request, { type: 'unknown' });
   }
@@ -137,7 +145,7 @@ export class Clientele {
     this.reads.confirm(id, index);
   }
 
-  askAgain(): void {
+  private askAgain(): void {
     const late = this.reads.askAgain((id) => {
       this.server.library.read?.(id);
     });
@@ -145,7 +153,7 @@ export class Clientele {
     if (this.reads.areWaiting) this.server.request(this.readTimer);
   }
 
-  giveUpTransfer(): void {
+  private giveUpTransfer(): void {
     if (this.transfer !== null) this.reply(this.transfer.request, refuse('transfer-timed-out'));
     this.transfer = null;
   }

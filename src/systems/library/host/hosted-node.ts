@@ -2,14 +2,12 @@
  * A node of a Raft library. The host translates the events of the simulated world into calls of the library, and what
  * the library requests into effects.
  */
+import type { Log } from '../../../consensus/log/log.ts';
 import type { Configuration, SnapshotState } from '../../../facts/contract.ts';
 import { isVoter } from '../../../facts/quorum.ts';
 import type { Role } from '../../../facts/views.ts';
 import type { BootContext, Micros, NodeId } from '../../../protocol.ts';
-import type { Log } from '../../../consensus/log/log.ts';
-import { Callbacks } from './callbacks.ts';
 import { checkNode } from '../check-definition.ts';
-import { Clientele } from './clientele.ts';
 import type {
   LibraryHost,
   LibraryMembers,
@@ -20,13 +18,7 @@ import type {
   RaftLibrary,
   RecoveredDisk,
 } from '../library.ts';
-import { isSteady, nodeRandom } from './node-random.ts';
-import { type Adopted, checkedMembers } from './member-history.ts';
-import { messageOf } from './message-of.ts';
-import { ContractError, type Proposals } from './proposals.ts';
-import { type Applied, Replica } from './replica.ts';
 import { librarySettings } from '../settings.ts';
-import { Ticks } from './ticks.ts';
 import type {
   Hosted,
   HostedChange,
@@ -36,7 +28,16 @@ import type {
   HostedSignal,
   HostedState,
 } from '../vocabulary.ts';
+import { Callbacks } from './callbacks.ts';
+import { Clientele } from './clientele.ts';
+import { type Adopted, checkedMembers } from './member-history.ts';
+import { checkReceiver, messageOf } from './message-of.ts';
+import { isSteady, nodeRandom } from './node-random.ts';
+import type { Proposals } from './proposals.ts';
+import { type Applied, Replica } from './replica.ts';
+import { Ticks } from './ticks.ts';
 import { Votes } from './votes.ts';
+import { WriteWait } from './write-wait.ts';
 
 export class HostedNode implements LibraryHost, HostedState {
   readonly id: NodeId;
@@ -77,12 +78,9 @@ export class HostedNode implements LibraryHost, HostedState {
   private readonly votes: Votes;
   private effects: HostedEffect[] = [];
   private readonly callbacks: Callbacks;
-  /** What the node does after the write that it waits for; null: it does not wait. */
-  private blocked: (() => void)[] | null = null;
+  private readonly wait = new WriteWait();
   /** The last term and vote that the node has written. */
   private written: (HostedChange & { readonly type: 'hardState' }) | null = null;
-  /** Events that the node has not handled yet, because it waited. */
-  private readonly deferred: HostedEvent[] = [];
 
   constructor(library: RaftLibrary, context: BootContext<Hosted>, disk: RecoveredDisk, proposals: Proposals) {
     const { id, nodes, settings, nowUs } = context;
@@ -150,13 +148,9 @@ export class HostedNode implements LibraryHost, HostedState {
     return this.clients.readIndexes;
   }
 
-  private get isBlocked(): boolean {
-    return this.blocked !== null;
-  }
-
   /** Also true while a callback is outstanding, because the library may do nothing else before it. */
   get isWaiting(): boolean {
-    return this.isBlocked || this.callbacks.areAwaited;
+    return this.wait.isBlocked || this.callbacks.areAwaited;
   }
 
   /** The effects of the start. */
@@ -174,8 +168,7 @@ export class HostedNode implements LibraryHost, HostedState {
     if (this.lines.length > 0) this.lines = [];
     if (event.type === 'timer' && event.timer === 'tick') effects.push(this.tickTimer);
     if (event.type === 'resumed' && event.signal.type !== 'stored') this.resume(event.signal);
-    else if (this.blocked !== null || this.deferred.length > 0) this.deferred.push(event);
-    else this.handle(event);
+    else if (!this.wait.defers(event)) this.handle(event);
     return effects;
   }
 
@@ -194,23 +187,14 @@ export class HostedNode implements LibraryHost, HostedState {
   }
 
   send(to: NodeId, body: unknown, about: MessageAbout): void {
-    if (to === this.id || !this.nodes.includes(to))
-      throw new ContractError(
-        `it sent a message to node ${to}, ` +
-          `but the others are ${this.nodes.filter((node) => node !== this.id).join(', ')}`,
-      );
-    if (this.blocked === null) this.request({ type: 'send', to, message: messageOf(about, body) });
-    else
-      this.blocked.push(() => {
-        this.send(to, body, about);
-      });
+    checkReceiver(to, this);
+    if (this.wait.isBlocked) this.wait.postpone(() => this.send(to, body, about));
+    else this.request({ type: 'send', to, message: messageOf(about, body) });
   }
 
   write(records: readonly LibraryRecord[], done?: () => void): void {
-    if (this.blocked !== null) {
-      this.blocked.push(() => {
-        this.write(records, done);
-      });
+    if (this.wait.isBlocked) {
+      this.wait.postpone(() => this.write(records, done));
       return;
     }
     const changes = records.map((record) => this.replica.changeOf(record));
@@ -220,18 +204,13 @@ export class HostedNode implements LibraryHost, HostedState {
       if (delta.length > 0) this.request({ type: 'persist', delta, then: [] });
       return;
     }
-    this.request({
-      type: 'persist',
-      delta,
-      then: [{ type: 'resume', signal: { type: 'stored', write: this.callbacks.add(done) } }],
-    });
+    const signal: HostedSignal = { type: 'stored', write: this.callbacks.add(done) };
+    this.request({ type: 'persist', delta, then: [{ type: 'resume', signal }] });
   }
 
   writeAndWait(records: readonly LibraryRecord[]): void {
-    if (this.blocked !== null) {
-      this.blocked.push(() => {
-        this.writeAndWait(records);
-      });
+    if (this.wait.isBlocked) {
+      this.wait.postpone(() => this.writeAndWait(records));
       return;
     }
     if (records.length === 0) return;
@@ -241,35 +220,22 @@ export class HostedNode implements LibraryHost, HostedState {
     // What the library has applied is committed, although its status is not known yet.
     this.commitIndex = Math.max(this.commitIndex, this.lastApplied);
     // Until the write is durable, nobody sees what else the node has done in this event.
-    this.blocked = [
-      () => {
-        this.takeWritten(changes);
-      },
-    ];
+    this.wait.block(() => this.takeWritten(changes));
   }
 
   apply(index: number, data: string | null): void {
-    if (this.blocked === null) this.tellApplied(this.replica.apply(index, data));
-    else
-      this.blocked.push(() => {
-        this.apply(index, data);
-      });
+    if (this.wait.isBlocked) this.wait.postpone(() => this.apply(index, data));
+    else this.reportApplied(this.replica.apply(index, data));
   }
 
   useMembers(index: number, members: LibraryMembers): void {
-    if (this.blocked === null) this.replica.members.use(index, checkedMembers(members, this.nodes));
-    else
-      this.blocked.push(() => {
-        this.useMembers(index, members);
-      });
+    if (this.wait.isBlocked) this.wait.postpone(() => this.useMembers(index, members));
+    else this.replica.members.use(index, checkedMembers(members, this.nodes));
   }
 
   confirmRead(id: number, index: number): void {
-    if (this.blocked === null) this.clients.confirmRead(id, index);
-    else
-      this.blocked.push(() => {
-        this.confirmRead(id, index);
-      });
+    if (this.wait.isBlocked) this.wait.postpone(() => this.confirmRead(id, index));
+    else this.clients.confirmRead(id, index);
   }
 
   wakeAt(us: Micros): void {
@@ -303,7 +269,7 @@ export class HostedNode implements LibraryHost, HostedState {
       case 'resumed':
         if (event.signal.type === 'stored') this.callbacks.stored(event.signal.write);
     }
-    if (this.blocked === null) this.refresh();
+    if (!this.wait.isBlocked) this.refresh();
   }
 
   private expire(timer: string): void {
@@ -319,17 +285,8 @@ export class HostedNode implements LibraryHost, HostedState {
       case 'election':
         if (this.canCampaign && isVoter(this.adopted.configuration, this.id)) this.library.campaign?.();
         break;
-      case 'read':
-        this.clients.askAgain();
-        break;
-      case 'transfer':
-        this.clients.giveUpTransfer();
-        break;
-      case 'change':
-        this.clients.giveUpChange();
-        break;
       default:
-        throw new ContractError(`an unknown timer fired: ${timer}`);
+        this.clients.expire(timer);
     }
   }
 
@@ -337,21 +294,17 @@ export class HostedNode implements LibraryHost, HostedState {
     if (signal.type === 'continue') this.unblock();
     else if (signal.type === 'deferred') {
       this.handle(signal.event);
-      this.deferred.shift();
+      this.wait.eventHandled();
     }
     // Events that have come up while the node waited are handled one by one.
-    const [event] = this.deferred;
-    if (this.blocked === null && event !== undefined)
-      this.request({ type: 'resume', signal: { type: 'deferred', event } });
+    const event = this.wait.nextEvent;
+    if (event !== undefined) this.request({ type: 'resume', signal: { type: 'deferred', event } });
   }
 
   /** The write that the node waited for is durable. The node continues until it must wait again. */
   private unblock(): void {
-    const steps = this.blocked ?? [];
-    this.blocked = null;
-    // If one of them waits for another write, the later ones are postponed again.
-    for (const step of steps) step();
-    if (this.isBlocked) this.showWritten();
+    this.wait.unblock();
+    if (this.wait.isBlocked) this.showWritten();
     else this.refresh();
   }
 
@@ -394,7 +347,7 @@ export class HostedNode implements LibraryHost, HostedState {
     // The library may have committed entries that it has not written yet. They appear with their write.
     this.commitAhead = Math.max(0, commit - this.log.lastIndex);
     this.commitIndex = Math.max(this.commitIndex, this.log.baseIndex, Math.min(commit, this.log.lastIndex));
-    this.tellApplied(this.replica.applyEmptyUpTo(this.commitIndex));
+    this.reportApplied(this.replica.applyEmptyUpTo(this.commitIndex));
     this.clients.endStep();
   }
 
@@ -404,7 +357,7 @@ export class HostedNode implements LibraryHost, HostedState {
     if (role === 'leader') this.request(cancelElectionTimer);
   }
 
-  private tellApplied(applied: readonly Applied[]): void {
+  private reportApplied(applied: readonly Applied[]): void {
     for (const { index, proposal, value, stateHash } of applied) {
       this.request({ type: 'apply', index, command: proposal?.command ?? null, stateHash });
       if (proposal !== null) this.clients.applied(proposal.data, index, value);

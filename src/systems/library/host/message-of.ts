@@ -1,5 +1,7 @@
+import type { NodeId } from '../../../protocol.ts';
 import type { MessageAbout } from '../library.ts';
-import type { HostedMessage } from '../vocabulary.ts';
+import type { HostedMessage, HostedState } from '../vocabulary.ts';
+import { ContractError } from './proposals.ts';
 
 /** Adapters may fill in all members for every message. Only those count that belong to its type. */
 export function messageOf(about: MessageAbout, body: unknown): HostedMessage {
@@ -17,4 +19,11 @@ export function messageOf(about: MessageAbout, body: unknown): HostedMessage {
     snapshot: type === 'installSnapshot' ? (snapshot ?? null) : null,
     body,
   };
+}
+
+/** Throws unless `to` is one of the other nodes. */
+export function checkReceiver(to: NodeId, { id, nodes }: Pick<HostedState, 'id' | 'nodes'>): void {
+  if (to !== id && nodes.includes(to)) return;
+  const others = nodes.filter((node) => node !== id);
+  throw new ContractError(`it sent a message to node ${to}, but the others are ${others.join(', ')}`);
 }
