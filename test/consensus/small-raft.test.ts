@@ -150,9 +150,9 @@ describe('a node that votes twice', () => {
   );
 
   test('is explained by the votes that it gave', () => {
-    const told = [...view.slice(violation)].flatMap((event) => view.words(event)).join('\n');
-    expect(told).toMatch(/becomes candidate of term \d+ \(votes for itself\)/);
-    expect(told).toMatch(/votes for node \d/);
+    const text = [...view.slice(violation)].flatMap((event) => view.words(event)).join('\n');
+    expect(text).toMatch(/becomes candidate of term \d+ \(votes for itself\)/);
+    expect(text).toMatch(/votes for node \d/);
   });
 
   test('is drawn on the page of the run, with its log', () => {

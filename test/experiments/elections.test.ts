@@ -16,7 +16,7 @@ describe('a trial', () => {
     expect(failover({ ...trial, seed: 'other' }).leaderlessUs).not.toBe(failover(trial).leaderlessUs);
   });
 
-  test('is over no sooner than the shortest timeout after the last heartbeat, which is half of it after the crash at the most', () => {
+  test('lasts at least the shortest timeout from the last heartbeat, so at least half of it from the crash', () => {
     for (const { leaderlessUs, terms } of trials(100, WORLD, 2)) {
       expect(leaderlessUs).toBeGreaterThan(WORLD.electionTimeoutMinUs - WORLD.heartbeatUs);
       expect(terms).toBeGreaterThanOrEqual(1);
@@ -43,7 +43,7 @@ describe('the comparison with Figure 16', () => {
   });
 });
 
-test('a world without luck in its timers elects nobody for a long time: that is why they are random', () => {
+test('without random timeouts, no leader is elected for a long time', () => {
   const same = { ...WORLD, electionTimeoutMaxUs: WORLD.electionTimeoutMinUs + 300 };
   const locked = distributionOf(trials(30, same, 2).map(({ leaderlessUs }) => leaderlessUs ?? 0));
   const spread = distributionOf(trials(30, WORLD, 2).map(({ leaderlessUs }) => leaderlessUs ?? 0));

@@ -26,7 +26,7 @@ function typical(way: Way): object {
 }
 
 describe('in a calm cluster of five', () => {
-  test('a read through the log takes a round trip and a sync, a message there and back for each follower, and a sync of each node', () => {
+  test('a read through the log takes a round trip and a sync, two messages per follower, and a sync per node', () => {
     expect(typical('log')).toEqual({ hops: 2, syncs: 1, messages: 8, allSyncs: 5, us: 5000 });
   });
 
@@ -45,7 +45,7 @@ describe('in a calm cluster of five', () => {
 });
 
 describe('in chaos', () => {
-  test('reads of any node as it is are seen to be stale, and no order explains the history with them as fresh ones', () => {
+  test('stale reads are recognised, and the history is not linearizable if they count as fresh', () => {
     const samples = Array.from({ length: 3 }, (_, seed) => readChaos({ type: 'read-chaos', seed, way: 'stale' }));
     expect(samples.some(({ stale }) => stale > 0)).toBe(true);
     expect(samples.some(({ verdict }) => verdict === 'violation')).toBe(true);

@@ -108,14 +108,14 @@ describe('the answer', () => {
     return verdictOn(result, asked(result)).sense;
   };
 
-  test('goes by the rule: broadcast time, election timeout, time between failures, each much less than the next', () => {
+  test('follows the rule: broadcast time ≪ election timeout ≪ time between failures', () => {
     expect(senseOf(20_000)).toBe('sensible');
     expect(senseOf(60_000)).toBe('tight');
     expect(senseOf(200_000)).toBe('unworkable');
     expect(senseOf(20_000, { mtbfSeconds: 5 })).toBe('tight');
   });
 
-  test('is that it is tight where one lost heartbeat may start an election, or where leaders are replaced that were up', () => {
+  test('is tight if one lost heartbeat can start an election, or if running leaders are replaced', () => {
     expect(senseOf(20_000, { heartbeatMs: 250 })).toBe('tight');
     expect(senseOf(20_000, {}, { needless: 1 })).toBe('tight');
   });

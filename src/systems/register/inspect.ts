@@ -91,7 +91,9 @@ function singleCopy(collector: ViolationCollector, moment: Moment): Watch {
       if (least !== undefined && version < least.version) {
         collector.report(checker, {
           clause: 'went-back',
-          message: `Operation ${name} saw version ${version}, but version ${least.version} had been seen before it began.`,
+          message:
+            `Operation ${name} saw version ${version}, ` +
+            `but version ${least.version} had been seen before it began.`,
           involves: [least.event],
         });
       }

@@ -47,7 +47,7 @@ describe('the figures of a mutant', () => {
     expect(figuresOf([trial(null)])).toMatchObject({ killed: false, by: null });
   });
 
-  test('harm that only a client has seen is harm, and a graver class ends a search for a lighter one', () => {
+  test('a client violation counts as an outcome, and a more severe class ends a search for a less severe one', () => {
     expect(firstOf([violation('rule'), violation('client')], 'outcome')?.checker).toBe('client');
     expect(firstOf([violation('outcome')], 'rule')).toBeUndefined();
     expect(reaches([violation('outcome')], 'rule')).toBe(true);

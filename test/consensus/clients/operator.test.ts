@@ -11,7 +11,7 @@ function attempts(operation: Json, most = 100): number {
   return count;
 }
 
-test('an operator that is not answered gives up a handover after a while: whom it wants to lead may be gone for good', () => {
+test('an operator that gets no answer gives up a transfer after a while, because the target may never return', () => {
   expect(attempts({ type: 'transferLeadership', to: 3 })).toBe(8);
 });
 

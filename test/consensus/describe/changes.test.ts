@@ -19,9 +19,9 @@ import { raftNarrator } from '../../../src/systems/raft/narrate.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 
 describe('changes', () => {
-  test('a term, a vote, a log and a commit are told; the same again is not', () => {
+  test('a term, a vote, a log and a commit are described; the same again is not', () => {
     const logs = { 1: [1, 1], 2: [1, 2, 2], 3: [1] };
-    const told = changesIn((world) => {
+    const described = changesIn((world) => {
       const cluster = world.cluster({ nodes: 3, network: 'held', logs, terms: { 1: 2 }, settings: { noOp: false } });
       cluster.stand(1, [3]);
       cluster.propose(1, put('x', 1));
@@ -29,7 +29,7 @@ describe('changes', () => {
       cluster.heartbeat(1);
       cluster.letTalk(1, 2, 3);
     });
-    expect(told.get(1)).toEqual([
+    expect(described.get(1)).toEqual([
       'starts as a follower in term 2 with a log up to index 2 of term 1',
       'becomes candidate of term 3 (votes for itself)',
       'now has 1 of 3 votes',
@@ -39,7 +39,7 @@ describe('changes', () => {
       'lowers nextIndex for node 3 to 2',
       'commits up to index 3',
     ]);
-    expect(told.get(2)).toEqual([
+    expect(described.get(2)).toEqual([
       'starts as a follower in term 2 with a log up to index 3 of term 2',
       'moves to term 3',
       'recognizes node 1 as leader of term 3',
@@ -47,44 +47,44 @@ describe('changes', () => {
       'appends entries 2 to 3 (terms 1 3)',
       'commits up to index 3',
     ]);
-    expect(told.get(3)).toEqual(expect.arrayContaining(['moves to term 3', 'votes for node 1']));
+    expect(described.get(3)).toEqual(expect.arrayContaining(['moves to term 3', 'votes for node 1']));
   });
 
   test('a leader that hears of a newer term steps down', () => {
-    const told = changesIn((world) => {
+    const described = changesIn((world) => {
       const cluster = world.cluster({ nodes: 3, network: 'held' });
       cluster.stand(1, [2]);
       cluster.timeout(3);
       cluster.timeout(3);
       cluster.deliverAll({ from: 3, to: 1 });
     });
-    expect(told.get(1)).toContain('steps down as leader of term 1 (new term: 2)');
+    expect(described.get(1)).toContain('steps down as leader of term 1 (new term: 2)');
   });
 });
 
 describe('a node that comes back', () => {
   test('says what it has lost: its vote, and what was not on its disk', () => {
-    const told = changesIn((world) => {
+    const described = changesIn((world) => {
       const cluster = world.cluster({ nodes: 3, network: 'held', syncMs: 50 });
       cluster.timeout(1);
       cluster.crash(1, { keeps: 0 });
       cluster.restart(1);
     });
-    expect(told.get(1)?.slice(-2)).toEqual([
+    expect(described.get(1)?.slice(-2)).toEqual([
       'starts as a follower in term 0 with an empty log',
       'has lost its vote for itself in term 1',
     ]);
   });
 
   test('says nothing of the kind where all was on its disk', () => {
-    const told = changesIn((world) => {
+    const described = changesIn((world) => {
       const cluster = world.cluster({ nodes: 3, network: 'held' });
       cluster.stand(1, [2]);
       cluster.propose(1, put('x', 1));
       cluster.crash(1);
       cluster.restart(1);
     });
-    expect(told.get(1)?.at(-1)).toMatch(/^starts as a follower in term 1 with a log up to index 2/);
+    expect(described.get(1)?.at(-1)).toMatch(/^starts as a follower in term 1 with a log up to index 2/);
   });
 });
 
@@ -114,7 +114,7 @@ describe('what a change came of', () => {
     });
   });
 
-  test('is said of entries and their commitment: a leader counts who holds them, a follower is told', () => {
+  test('is said of entries and their commitment: a leader counts who holds them, a follower hears it', () => {
     expect(find(1, /appends entry 2/)).toMatchObject({ sets: ['log/2'], needs: ['lead/1'] });
     expect(find(2, /appends/)?.heard).toEqual(expect.arrayContaining(['lead/1', 'log/1']));
     expect(find(1, null)).toMatchObject({ sets: ['match/2'], heard: ['log/1'] });
@@ -123,8 +123,8 @@ describe('what a change came of', () => {
   });
 });
 
-test('pre-votes are told, and so is a leader that steps down without a majority', () => {
-  const told = changesIn((world) => {
+test('pre-votes are described, and so is a leader that steps down without a majority', () => {
+  const described = changesIn((world) => {
     const quick = { electionTimeoutMinUs: 20_000, electionTimeoutMaxUs: 20_000, heartbeatUs: 10_000 };
     const settings = { ...quick, preVote: true, checkQuorum: true };
     const cluster = world.cluster({ nodes: 3, settings, timers: 'automatic', syncMs: 0 });
@@ -133,7 +133,7 @@ test('pre-votes are told, and so is a leader that steps down without a majority'
     cluster.isolate(1);
     cluster.until('it steps down', () => cluster.role(1) === 'follower', { withinMs: 100 });
   });
-  expect(told.get(1)).toEqual(
+  expect(described.get(1)).toEqual(
     expect.arrayContaining([
       'starts a pre-vote for term 1',
       'steps down as leader of term 1 because it does not hear from a majority',
@@ -141,30 +141,30 @@ test('pre-votes are told, and so is a leader that steps down without a majority'
   );
 });
 
-test('a change of membership is told by who goes by which configuration', () => {
-  const told = changesIn((world) => {
+test('a change of membership is described by who goes by which configuration', () => {
+  const described = changesIn((world) => {
     const cluster = world.cluster({ nodes: 5, voters: [1, 2, 3], network: 'held' });
     cluster.stand(1, [2]);
     cluster.letTalk(1, 2, 3);
     cluster.propose(1, changeVoters([3, 4, 5]));
     cluster.letTalk(1, 2, 3, 4, 5);
   });
-  expect(told.get(1)).toEqual(
+  expect(described.get(1)).toEqual(
     expect.arrayContaining([
       'switches to a new configuration (old voters 1, 2 and 3, new voters 3, 4 and 5)',
       'switches to a new configuration (voters 3, 4 and 5)',
       'steps down as leader of term 1 because it is no longer a voter',
     ]),
   );
-  expect(told.get(4)?.[0]).toBe('starts as a follower in term 0 with an empty log (not a member)');
+  expect(described.get(4)?.[0]).toBe('starts as a follower in term 0 with an empty log (not a member)');
 });
 
-test('a configuration that is truncated is told, and so are votes of two sets of voters', () => {
+test('a configuration that is truncated is described, and so are votes of two sets of voters', () => {
   const joint = {
     term: 1,
     command: { type: 'configuration', voters: [3, 4, 5], oldVoters: [1, 2, 3], learners: [] },
   } as const;
-  const told = changesIn((world) => {
+  const described = changesIn((world) => {
     const logs = { 1: [1, joint], 2: [1, 2] };
     const cluster = world.cluster({ nodes: 5, voters: [1, 2, 3], network: 'held', logs, log: [1], terms: { 1: 2 } });
     cluster.stand(1, [3, 4]);
@@ -172,7 +172,7 @@ test('a configuration that is truncated is told, and so are votes of two sets of
     cluster.stand(2, [1, 3]);
     cluster.letTalk(1, 2);
   });
-  expect(told.get(1)).toEqual(
+  expect(described.get(1)).toEqual(
     expect.arrayContaining([
       'now has 1 of 3 votes of the old voters and 0 of 3 of the new',
       'now has 2 of 3 votes of the old voters and 1 of 3 of the new',
@@ -181,8 +181,8 @@ test('a configuration that is truncated is told, and so are votes of two sets of
   );
 });
 
-test('snapshots are told where they are taken and where they are installed', () => {
-  const told = changesIn((world) => {
+test('snapshots are described where they are taken and where they are installed', () => {
+  const described = changesIn((world) => {
     const cluster = world.cluster({ nodes: 3, network: 'held' });
     cluster.stand(1, [2]);
     cluster.propose(1, put('x', 1));
@@ -194,10 +194,10 @@ test('snapshots are told where they are taken and where they are installed', () 
     cluster.crash(3);
     cluster.restart(3);
   });
-  expect(told.get(1)).toEqual(
+  expect(described.get(1)).toEqual(
     expect.arrayContaining(['takes a snapshot up to index 2 of term 1', 'discards its log up to index 2']),
   );
-  expect(told.get(3)).toEqual([
+  expect(described.get(3)).toEqual([
     'starts as a follower in term 0 with an empty log',
     'moves to term 1',
     'recognizes node 1 as leader of term 1',
@@ -206,8 +206,8 @@ test('snapshots are told where they are taken and where they are installed', () 
   ]);
 });
 
-test('a transfer is told, and that it is given up', () => {
-  const told = changesIn((world) => {
+test('a transfer is described, and that it is given up', () => {
+  const described = changesIn((world) => {
     const cluster = world.cluster({ nodes: 3, network: 'held' });
     cluster.stand(1, [2]);
     cluster.propose(1, transferLeadership(3));
@@ -216,12 +216,12 @@ test('a transfer is told, and that it is given up', () => {
     cluster.propose(1, transferLeadership(2));
     cluster.letTalk(1, 2);
   });
-  expect(told.get(1)?.filter((line) => line.includes('transfer'))).toEqual([
+  expect(described.get(1)?.filter((line) => line.includes('transfer'))).toEqual([
     'starts to transfer leadership to node 3 (accepts no writes until then)',
     'gives up the leadership transfer to node 3',
     'starts to transfer leadership to node 2 (accepts no writes until then)',
   ]);
-  expect(told.get(1)).toContain('recognizes node 2 as leader of term 2');
+  expect(described.get(1)).toContain('recognizes node 2 as leader of term 2');
 });
 
 test('the state of a node is a few lines', () => {
@@ -349,9 +349,9 @@ function changesIn(play: (world: ScenarioWorld) => void): ReadonlyMap<number, re
 
 function allChangesIn(play: (world: ScenarioWorld) => void): ReadonlyMap<number, readonly Change[]> {
   const teller = raftSystem.narrate.changes();
-  const told = new Map<number, Change[]>();
+  const described = new Map<number, Change[]>();
   const note = (node: number, state: unknown, event?: NodeEvent): void => {
-    told.set(node, [...(told.get(node) ?? []), ...teller.tell(node, state, event)]);
+    described.set(node, [...(described.get(node) ?? []), ...teller.tell(node, state, event)]);
   };
   playScenario(
     { title: 'a test', source: 'Raft', play },
@@ -364,5 +364,5 @@ function allChangesIn(play: (world: ScenarioWorld) => void): ReadonlyMap<number,
       ],
     },
   );
-  return told;
+  return described;
 }

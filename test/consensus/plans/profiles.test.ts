@@ -1,4 +1,4 @@
-// Profiles: each is told of in the documents, draws Plans of its kind, and those of the correct Raft keep to what Raft
+// Profiles: each is described in the docs, draws Plans of its kind, and those of the correct Raft keep to what Raft
 // stands.
 
 import { readFileSync } from 'node:fs';
@@ -27,7 +27,7 @@ const KINDS: { readonly [action: string]: string } = {
 const BEYOND = ['lyingSync', 'loseDisk', 'silentCorruption'];
 
 describe.each(consensusProfiles)('the profile $name', (profile) => {
-  test('is told of in docs/reference/profiles.md', () => {
+  test('is described in docs/reference/profiles.md', () => {
     expect(page).toContain(`\`${profile.name}\``);
     expect(profile.description).toMatch(/^[A-Z].*\.$/);
   });

@@ -43,7 +43,7 @@ test('a node with a mistake is refused when it starts', () => {
   expect(complaint((host) => Object.assign(new SmallNode(host), { recieve: 1, more: 2 }))).toBe('none');
 });
 
-test('a misspelt call of the host is told the right name', () => {
+test('the error for a misspelt call of the host suggests the right name', () => {
   const message = complaint(
     (host) =>
       Object.assign(new SmallNode(host), {

@@ -156,7 +156,7 @@ test('a library that needs long timeouts gets them', () => {
   expect(shortest({ shortestElectionTimeoutUs: 1_000_000 })).toBe(1_000_000);
 });
 
-test('a library that breaks the interface is told which rule', () => {
+test('the error for a library that breaks the interface names the rule', () => {
   const system = smallRaft(
     (host) =>
       new (class extends SmallNode {

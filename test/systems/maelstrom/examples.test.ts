@@ -11,7 +11,7 @@ const [resending = '', remembering = ''] = Array.from(
   ([, code = '']) => code,
 );
 
-test('the broadcast that sends each message once loses some in a partition, and the corrected one does not', async () => {
+test('a broadcast that sends each message once loses some in a partition; the corrected one does not', async () => {
   const broken = await systemOf('examples/maelstrom/broadcast.mjs');
   const corrected = await systemOf(
     written({ 'broadcast.mjs': `${textOf('examples/maelstrom/broadcast.mjs')}${resending}` }),

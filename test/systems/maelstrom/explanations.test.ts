@@ -14,7 +14,8 @@ const COUNTER = `
   on.add = async ({ delta }) => {
     for (;;) {
       const from = await get();
-      const { type } = await rpc('seq-kv', { type: 'cas', key: 'sum', from, to: from + delta, create_if_not_exists: true });
+      const cas = { type: 'cas', key: 'sum', from, to: from + delta, create_if_not_exists: true };
+      const { type } = await rpc('seq-kv', cas);
       if (type === 'cas_ok') return;
     }
   };`;

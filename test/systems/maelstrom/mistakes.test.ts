@@ -29,7 +29,7 @@ async function violationsOf(code: string, workload: WorkloadName): Promise<reado
   return [];
 }
 
-describe('a program that breaks the protocol is told what to change', () => {
+describe('a program that breaks the protocol gets a message that says what to change', () => {
   test.each([
     [
       'prints notes to standard output',
@@ -108,7 +108,10 @@ describe('a program that breaks the protocol is told what to change', () => {
       'panic: oops"); for (let i = 1; i <= 100; i++) console.error("frame " + i); process.exit(2);';
     const [violation] = await violationsOf(nodeWith(handle), 'echo');
     expect(violation?.evidence?.join('|')).toMatch(
-      /^It had printed:\|… 1 line not shown\|panic: oops\|frame 1\|.*frame 11\|… 74 lines not shown\|frame 86\|.*frame 100$/,
+      new RegExp(
+        String.raw`^It had printed:\|… 1 line not shown\|panic: oops\|frame 1\|.*frame 11\|` +
+          String.raw`… 74 lines not shown\|frame 86\|.*frame 100$`,
+      ),
     );
   });
 
@@ -258,9 +261,16 @@ describe('a program may answer in any way that Maelstrom accepts', () => {
       'null for a log without new messages',
       'kafka',
       `
-      const logs = (of) => Object.fromEntries(Object.entries(body.offsets).map(([key, offset]) => [key, of(store.get(key) ?? [], offset)]));
-      if (body.type === "send") { const log = store.get(body.key) ?? []; store.set(body.key, log); reply({ type: "send_ok", offset: log.push(body.msg) - 1 }); }
-      else if (body.type === "poll") reply({ type: "poll_ok", msgs: logs((log, from) => log.length <= from ? null : log.slice(from).map((msg, i) => [from + i, msg])) });
+      const logs = (of) =>
+        Object.fromEntries(Object.entries(body.offsets).map(([key, offset]) =>
+          [key, of(store.get(key) ?? [], offset)]));
+      if (body.type === "send") {
+        const log = store.get(body.key) ?? [];
+        store.set(body.key, log);
+        reply({ type: "send_ok", offset: log.push(body.msg) - 1 });
+      }
+      else if (body.type === "poll") reply({ type: "poll_ok", msgs: logs((log, from) =>
+        log.length <= from ? null : log.slice(from).map((msg, i) => [from + i, msg])) });
       else reply({ type: body.type + "_ok", offsets: {} });`,
     ],
   ])('%s', async (_name, workload, handle) => {

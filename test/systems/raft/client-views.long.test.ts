@@ -1,4 +1,4 @@
-// Two views of the same promise, one of positions in the log, one of what clients were told: they must not contradict
+// Two views of the same promise, one of positions in the log, one of what clients received: they must not contradict
 // each other, whatever is broken.
 
 import { describe, expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-// Raft under faults of disks: it stands all that are within the model, and what is outside of it is seen as harm.
+// Raft under faults of disks: it tolerates those within the model, and the others cause violations.
 
 import { describe, expect, test } from 'vitest';
 import { assert, at } from '../../../src/base/assert.ts';
@@ -85,7 +85,7 @@ describe('correct Raft stands', () => {
   }
 });
 
-describe('what no Raft stands is seen as harm, by checkers of outcomes, and stops no node and no observer', () => {
+describe('faults that no Raft tolerates violate an outcome, and stop no node and no observer', () => {
   test.each<readonly [FaultKind, string | null]>([
     ['lying-sync', 'lied'],
     ['lost-disk', null],

@@ -49,7 +49,7 @@ test("correct Raft violates nothing under faults, no checker gives up, and the p
   expect(expected.filter((goal) => reached.get(goal) === 0 && !rare.includes(goal))).toEqual([]);
 });
 
-test('in drawn Plans, with snapshots and changes of membership, the view of a node equals the node after every step', () => {
+test('in random plans with snapshots and membership changes, a view equals its node after every step', () => {
   let compacted = 0;
   let configured = 0;
   for (const seed of SEEDS.slice(0, 5)) {
@@ -322,7 +322,7 @@ test.each<[string, Protocol<Raft>, readonly string[]]>([
     ['no-acknowledged-write-lost/answered-another-operation[reply]'],
   ],
   [
-    'timeouts without luck',
+    'timeouts without randomness',
     broken({ electionTimeout: ({ electionTimeoutMinUs: fixed }) => ({ minUs: fixed, maxUs: fixed }) }),
     ['liveness-after-heal/no-stable-leader[end]'],
   ],

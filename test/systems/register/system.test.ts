@@ -43,10 +43,10 @@ describe('a campaign on the register', () => {
   });
 });
 
-/** The violations of a run of which observers are told this. */
-function judged(tell: (observer: Required<Observer>) => void): readonly Violation[] {
+/** The violations of a run in which the observer gets these calls. */
+function judged(play: (observer: Required<Observer>) => void): readonly Violation[] {
   const inspection = inspectRegister({ forward: true, resendUs: 1 }, { nowUs: 5, event: 6, cause: 0 });
-  tell(inspection.observer as Required<Observer>);
+  play(inspection.observer as Required<Observer>);
   return inspection.violations;
 }
 
@@ -64,9 +64,9 @@ const state: unknown = fresh.ok ? fresh.state : null;
 describe('no-lost-write', () => {
   test('accepts a primary that comes up with what it has acknowledged, and more', () => {
     expect(
-      judged((told) => {
-        told.replied(1, 1, ok(1, 'a'));
-        told.booted(1, state, [{ value: 'a' }, { value: 'b' }]);
+      judged((observer) => {
+        observer.replied(1, 1, ok(1, 'a'));
+        observer.booted(1, state, [{ value: 'a' }, { value: 'b' }]);
       }),
     ).toEqual([]);
   });
@@ -74,10 +74,10 @@ describe('no-lost-write', () => {
   test.each([[[]], [[{ value: 'x' }]], [[{ type: 'damaged', synced: false }]]])(
     'rejects one that comes up with %j',
     (journal) => {
-      const [violation, ...others] = judged((told) => {
-        told.replied(2, 1, ok(1, 'a'));
-        told.booted(1, state, journal);
-        told.booted(1, state, journal);
+      const [violation, ...others] = judged((observer) => {
+        observer.replied(2, 1, ok(1, 'a'));
+        observer.booted(1, state, journal);
+        observer.booted(1, state, journal);
       });
       expect(violation).toMatchObject({
         checker: 'no-lost-write',
@@ -95,22 +95,22 @@ describe('no-lost-write', () => {
 describe('single-copy', () => {
   test('accepts a read that overlaps a write and sees the value before it', () => {
     expect(
-      judged((told) => {
-        told.invoked(1, 1, { type: 'write', value: 'a' });
-        told.invoked(2, 1, { type: 'read' });
-        told.returned(1, 1, ok(1, 'a'));
-        told.returned(2, 1, ok(0, ''));
+      judged((observer) => {
+        observer.invoked(1, 1, { type: 'write', value: 'a' });
+        observer.invoked(2, 1, { type: 'read' });
+        observer.returned(1, 1, ok(1, 'a'));
+        observer.returned(2, 1, ok(0, ''));
       }),
     ).toEqual([]);
   });
 
   test('rejects a read that begins after a write has ended and sees the value before it', () => {
     expect(
-      judged((told) => {
-        told.invoked(1, 1, { type: 'write', value: 'a' });
-        told.returned(1, 1, ok(1, 'a'));
-        told.invoked(2, 1, { type: 'read' });
-        told.returned(2, 1, ok(0, ''));
+      judged((observer) => {
+        observer.invoked(1, 1, { type: 'write', value: 'a' });
+        observer.returned(1, 1, ok(1, 'a'));
+        observer.invoked(2, 1, { type: 'read' });
+        observer.returned(2, 1, ok(0, ''));
       }),
     ).toMatchObject([{ checker: 'single-copy', class: 'client', clause: 'went-back' }]);
   });
@@ -118,10 +118,10 @@ describe('single-copy', () => {
   test('rejects a version with two values, and a value with two versions', () => {
     type Seen = readonly [version: number, value: string];
     const seen = (...results: readonly Seen[]): readonly Violation[] =>
-      judged((told) => {
+      judged((observer) => {
         results.forEach(([version, value], i) => {
-          told.invoked(1, i + 1, { type: 'read' });
-          told.returned(1, i + 1, ok(version, value));
+          observer.invoked(1, i + 1, { type: 'read' });
+          observer.returned(1, i + 1, ok(version, value));
         });
       });
     expect(seen([1, 'a'], [1, 'b'])).toMatchObject([{ clause: 'two-values' }]);

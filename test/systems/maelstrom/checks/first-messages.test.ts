@@ -32,7 +32,7 @@ test.each([
   expect(goals['a client received broadcast_ok']).toBeGreaterThan(20);
 });
 
-test('a node that starts slowly receives neither the requests of clients, nor the messages that these cause', async () => {
+test('a node that starts slowly receives neither client requests nor the messages that they cause', async () => {
   const system = await systemWith(
     `${BROADCAST} on.init = async () => { if (id === "n0") { await greet(); await sleep(2000); } };`,
   );

@@ -103,9 +103,9 @@ describe('the schedule finds', () => {
     ['a read before its index is applied', { hasApplied: () => true }, 'read saw index'],
     ['a follower that reads by itself', { asksForReadIndex: () => false }, 'read saw index'],
   ];
-  test.each(mutants)('%s', (_, broken, harm) => {
+  test.each(mutants)('%s', (_, broken, expected) => {
     const shows = (seed: number): boolean =>
-      fullStorm({ ...rules, ...broken }, seed).violation?.includes(harm) === true;
+      fullStorm({ ...rules, ...broken }, seed).violation?.includes(expected) === true;
     expect(seeds.some(shows)).toBe(true);
   });
 });

@@ -31,7 +31,7 @@ test('a quorum is a majority of each set of voters, and other nodes do not count
   );
 });
 
-test('any two quorums of a configuration share a voter, and so do a quorum of a joint configuration and one of either set', () => {
+test('two quorums of a configuration share a voter, and so do a joint quorum and a quorum of either set', () => {
   fc.assert(
     fc.property(configuration, some, some, (held, nodes, others) => {
       const { voters: now, oldVoters } = held;

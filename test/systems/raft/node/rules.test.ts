@@ -53,7 +53,7 @@ describe('quorum', () => {
 });
 
 describe('isLogUpToDate', () => {
-  test('is a total preorder: of two logs, at least one is up to date for the other, and both only if their last entries agree', () => {
+  test('is a total preorder in which two logs are equivalent only if their last entries agree', () => {
     fc.assert(
       fc.property(logTerms, logTerms, (one, other) => {
         const forward = rules.isLogUpToDate(candidacy(one), logOf(other));
@@ -75,7 +75,7 @@ describe('isLogUpToDate', () => {
 });
 
 describe('prevLogIndexFor', () => {
-  test('is nextIndex - 1, also for messages without entries, and the last compacted index while a snapshot is sent', () => {
+  test('is nextIndex - 1, also without entries, and the last compacted index while a snapshot is sent', () => {
     const { state } = leader({ log: [1, 1, 1] });
     state.log.compactTo(2, 1);
     for (const mode of ['probe', 'replicate'] as const) {

@@ -14,7 +14,7 @@ const pieces = fc
     { type: 'session', session: 3, lastActiveUs: 7, unanswered: 2, replies: [reply] },
   ]);
 
-test('chunks in any order, also duplicated ones, are harmless, and the remaining chunks in order give the same state', () => {
+test('after reordered and duplicated chunks, the remaining chunks in order give the same state', () => {
   const sent = fc.array(fc.tuple(fc.nat(9), fc.integer({ min: 0, max: 4 })), { maxLength: 12 });
   fc.assert(
     fc.property(pieces, sent, (held, chunks) => {
@@ -39,7 +39,7 @@ test('the transfer ends despite lost, duplicated and delayed messages and restar
   const restarts = fc.uniqueArray(fc.nat(40), { maxLength: 4 });
   const chunkBytes = fc.integer({ min: 1, max: 40 });
   fc.assert(
-    fc.property(fates, restarts, chunkBytes, (luck, crashes, snapshotChunkBytes) => {
+    fc.property(fates, restarts, chunkBytes, (chunkFates, crashes, snapshotChunkBytes) => {
       const all = cluster([1, 2, 3], { settings: { snapshotEntries: 5, snapshotChunkBytes } });
       const [one, three] = [member(all, 1), member(all, 3)];
       for (let i = 1; i <= 8; i++) {
@@ -58,7 +58,7 @@ test('the transfer ends despite lost, duplicated and delayed messages and restar
           talk = under.length > 0;
           for (const { from, to, message } of under.filter((sent) => sent.to !== 2)) {
             const arrive = (): unknown => member(all, to).receive(from, message);
-            const becomes = luck[step] ?? 'arrives';
+            const becomes = chunkFates[step] ?? 'arrives';
             if (crashes.includes(step)) three.crash();
             step++;
             if (becomes === 'arrives late') late.push(arrive);
