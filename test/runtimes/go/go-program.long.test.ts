@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { accelerated } from '../../../src/runtimes/go/accelerated.ts';
 import { goProgram, loadGoProgram } from '../../../src/runtimes/go/go-program.ts';
 import { type Program, ProgramError } from '../../../src/runtimes/program.ts';
 import { folder } from '../../support/folder.ts';
@@ -79,6 +80,33 @@ describe.runIf(has('go'))('with the Go compiler,', () => {
     const unchanged = goProgram(new WebAssembly.Module(bytes));
     expect(completed(unchanged, new TestMachine({ args: ['stack'] })).output).toContain('4 true');
     expect(run('stack').output).toBe('0 false\n4 false\n64 true\n');
+  });
+
+  test.each(['go1.20.1', 'go1.99.0', 'go1.2.26', 'go1.260.1', 'go1.26rc1', 'devel go1.26.1', null])(
+    'a program that names the version %s is not patched',
+    (version) => {
+      const module = withVersion(bytes, version);
+      expect(accelerated(module) === module).toBe(true);
+    },
+  );
+
+  test('a program without the names of its functions is not patched', () => {
+    const module = Buffer.from(bytes);
+    module.write('X', module.lastIndexOf('\x04name\x01') + 1);
+    expect(accelerated(module) === module).toBe(true);
+  });
+
+  test('a program of any release of a tested version is patched', () => {
+    const module = withVersion(bytes, 'go1.26.99');
+    expect(accelerated(module).length).toBeGreaterThan(module.length);
+  });
+
+  test('a program of an unknown version has the same results, but smaller stacks', () => {
+    const unknown = loadGoProgram(withVersion(bytes, 'go1.99.0'));
+    const runUnknown = (part: string) =>
+      completed(unknown, new TestMachine({ args: [part, 'more'], environment: { COLOR: 'red' } }));
+    for (const part of ['words', 'sleepers', 'files', 'exit']) expect(runUnknown(part), part).toEqual(run(part));
+    expect(runUnknown('stack').output).toContain('4 true');
   });
 
   test('a process that was stopped does nothing, even if a sync is completed', () => {
@@ -219,6 +247,16 @@ describe.runIf(has('go'))('with the Go compiler,', () => {
     expect(outputs).toEqual(['1000 6900\n', '1000 6900\n']);
   });
 });
+
+/** Replaces the section in which a module names its version of Go. Null: the module has no such section. */
+function withVersion(module: Buffer, version: string | null): Buffer {
+  const text = (value: string) => [value.length, ...encoder.encode(value)];
+  const renamed = Buffer.from(module);
+  renamed.write('X', module.lastIndexOf(Buffer.from([...text('producers'), 2, ...text('language')])) + 1);
+  if (version === null) return renamed;
+  const content = [...text('producers'), 1, ...text('language'), 1, ...text('Go'), ...text(version)];
+  return Buffer.concat([renamed, Uint8Array.of(0, content.length, ...content)]);
+}
 
 function outputOfStacks(program: Program): string {
   const machine = new TestMachine();

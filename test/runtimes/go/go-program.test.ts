@@ -41,7 +41,7 @@ test('a damaged module is refused, and never an endless loop or another error', 
   );
 });
 
-test('a module without the names of its functions is not changed', () => {
+test('a module that names neither a version of Go nor its functions is not changed', () => {
   const module = wasmModule({ imports: [['gojs', 'runtime.wasmWrite', 'pair']] });
   expect(accelerated(module)).toBe(module);
 });

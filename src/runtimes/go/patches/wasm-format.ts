@@ -102,17 +102,39 @@ export function tableStart(module: Uint8Array, sections: readonly Section[], imp
 /** Returns the number of each function that has a name. */
 export function functionNumbers(module: Uint8Array, sections: readonly Section[]): ReadonlyMap<string, number> {
   const found = new Map<string, number>();
-  for (const { id, start, end } of sections) {
-    const reader = new WasmReader(module, start, end);
-    if (id !== SECTION.custom || reader.text() !== 'name') continue;
-    while (reader.hasMore) {
-      const isFunctions = reader.u8() === FUNCTION_NAMES;
-      const size = reader.u32();
-      if (isFunctions) addNumbers(found, new WasmReader(module, reader.at, reader.at + size));
-      reader.at += size;
-    }
+  const reader = customSection(module, sections, 'name');
+  while (reader.hasMore) {
+    const isFunctions = reader.u8() === FUNCTION_NAMES;
+    const size = reader.u32();
+    if (isFunctions) addNumbers(found, new WasmReader(module, reader.at, reader.at + size));
+    reader.at += size;
   }
   return found;
+}
+
+/**
+ * Returns the version of Go that built the module, such as `go1.26.8`, or null if the module does not name one. The
+ * section `producers` has fields, and each field has pairs of a name and a version.
+ */
+export function goVersion(module: Uint8Array, sections: readonly Section[]): string | null {
+  const reader = customSection(module, sections, 'producers');
+  for (let fields = reader.u32(); fields > 0 && reader.hasMore; fields--) {
+    const field = reader.text();
+    for (let left = reader.u32(); left > 0 && reader.hasMore; left--) {
+      const [name, version] = [reader.text(), reader.text()];
+      if (field === 'language' && name === 'Go') return version;
+    }
+  }
+  return null;
+}
+
+/** Returns a reader for the content of the section with this name. It is empty if there is no such section. */
+function customSection(module: Uint8Array, sections: readonly Section[], name: string): WasmReader {
+  for (const { id, start, end } of sections) {
+    const reader = new WasmReader(module, start, end);
+    if (id === SECTION.custom && reader.text() === name) return reader;
+  }
+  return new WasmReader(module, 0, 0);
 }
 
 function addNumbers(found: Map<string, number>, reader: WasmReader): void {
