@@ -182,8 +182,9 @@ async function handMade(mutant: string, name: string): Promise<Case | null> {
   const { scenario } = await loadScenario(join('scenarios', `${name}.ts`));
   for (const { case: played, violations } of playScenario(scenario, { mutant }).clusters) {
     const violation = violations.find((each) => each.class !== 'rule');
-    if (violation !== undefined)
+    if (violation !== undefined) {
       return cutBehind({ testCase: played, timeUs: violation.timeUs, event: violation.event }).testCase;
+    }
   }
   return null;
 }

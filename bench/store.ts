@@ -116,8 +116,9 @@ function fold(all: readonly SeedResult[], count: number, store: Store | null): v
     whole.add(next);
     writer?.note(next, whole, false);
     const isLast = seed === count - 1;
-    if (seed % BATCH === BATCH - 1 || isLast)
+    if (seed % BATCH === BATCH - 1 || isLast) {
       writer?.commit(whole, { seedsOver: isLast, stopped: false, wallSeconds: 1 });
+    }
   }
   writer?.end('ended', 0, null);
 }

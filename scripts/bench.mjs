@@ -29,8 +29,9 @@ if (against === undefined) {
 } else {
   run(process.execPath, [join('scripts', 'build.mjs')]);
   const older = join(compiled(against), 'dist');
-  for (const name of names)
+  for (const name of names) {
     run(process.execPath, [join('dist-bench', 'bench', 'against', `${name}.js`), older, join(root, 'dist')]);
+  }
 }
 
 function request() {

@@ -41,12 +41,13 @@ export async function buildPage() {
 
 function hashOfInputs() {
   const hash = createHash('sha256');
-  for (const file of inputs.flatMap(filesOf))
+  for (const file of inputs.flatMap(filesOf)) {
     hash
       .update(file)
       .update('\0')
       .update(readFileSync(join(root, file)))
       .update('\0');
+  }
   return hash.digest('hex');
 }
 

@@ -62,8 +62,9 @@ async function work(): Promise<void> {
 async function compare(mutant: string, versions: readonly [MeasuredVersion, MeasuredVersion]): Promise<Row> {
   const found: [Measured[], Measured[]] = [[], []];
   for (let trial = 0; trial < trials; trial++) {
-    for (const i of [0, 1] as const)
+    for (const i of [0, 1] as const) {
       found[i].push(await versions[i].do({ type: 'search', mutant, from: trial * SEEDS, seeds: SEEDS }));
+    }
   }
   const both = (figure: (all: readonly Measured[]) => number): readonly [number, number] => [
     figure(found[0]),

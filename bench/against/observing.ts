@@ -26,8 +26,9 @@ class Pair {
   }
 
   async warmUp(): Promise<void> {
-    for (let events = 0, from = 1_000_000; events < WARM_UP_EVENTS; from += SEEDS)
+    for (let events = 0, from = 1_000_000; events < WARM_UP_EVENTS; from += SEEDS) {
       events += (await this.run(from))[0].events;
+    }
   }
 
   async costs(from: number): Promise<Costs> {

@@ -61,8 +61,9 @@ function search({ mutant, from, seeds }: Job & { readonly type: 'search' }): Mea
   for (let seed = from; seed < from + seeds; seed++) {
     const outcome = version.run(draw(version, seed, name, mutant), version.raftSystem);
     events += outcome.events;
-    if (outcome.violations.some((violation) => violation.class !== 'rule'))
+    if (outcome.violations.some((violation) => violation.class !== 'rule')) {
       return { events, seconds: secondsSince(), isFound: true };
+    }
   }
   return { events, seconds: secondsSince(), isFound: false };
 }

@@ -27,8 +27,9 @@ export function staleFiles(root: string): readonly { readonly path: string; read
     for (const [name, part] of Object.entries(parts)) {
       const begin = lines.findIndex((line) => /\bgenerated: ([a-z ]*[a-z])/.exec(line)?.[1] === name);
       const end = lines.findIndex((line, i) => i > begin && line.includes('end of generated'));
-      if (begin === -1 || end === -1)
+      if (begin === -1 || end === -1) {
         throw new Error(`${path} needs the comments "generated: ${name}" and "end of generated"`);
+      }
       lines.splice(begin + 1, end - begin - 1, ...part);
     }
     const text = lines.join('\n');

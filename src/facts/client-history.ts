@@ -102,8 +102,14 @@ export class ClientHistory {
     if (client !== null) this.seen[client] = Math.max(position, this.seen[client] ?? 0);
     const number = this.numbers[asked.id];
     const recorded = this.recordOf(asked);
-    if (number === undefined || recorded === undefined || recorded.state === 'answered' || recorded.state === 'failed')
+    if (
+      number === undefined ||
+      recorded === undefined ||
+      recorded.state === 'answered' ||
+      recorded.state === 'failed'
+    ) {
       return;
+    }
     recorded.state = 'answered';
     recorded.answer = answer;
     recorded.answeredUs = nowUs;

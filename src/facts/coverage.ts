@@ -49,8 +49,9 @@ class Sketch {
       this.firstIndex === firstIndex &&
       this.isPending === isPending &&
       this.isSettled === isSettled
-    )
+    ) {
       return false;
+    }
     this.currentTerm = currentTerm;
     this.role = role;
     this.configuration = configuration;

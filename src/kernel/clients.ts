@@ -138,8 +138,9 @@ export class Clients {
     if (!isLast && (probe.open.length > 0 || this.settings.clients === 0)) return;
     this.readRounds++;
     for (const node of nodes) {
-      for (const command of workload.reads?.(isLast, this.readRounds) ?? [])
+      for (const command of workload.reads?.(isLast, this.readRounds) ?? []) {
         this.attempts.begin(probe, ++probe.drawn, command, node, isLast ? Infinity : 1);
+      }
     }
     this.rearm(probe);
   }

@@ -125,8 +125,9 @@ export class Network {
     this.host = host;
     for (const from of nodes) {
       const row: Link[] = [];
-      for (const to of nodes)
+      for (const to of nodes) {
         if (to !== from) this.all.push((row[to] = new Link(from, to, choices.of(`net/${from}>${to}`))));
+      }
       this.links[from] = row;
     }
   }

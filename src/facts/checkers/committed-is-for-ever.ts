@@ -43,8 +43,9 @@ export class CommittedIsForEver implements Checker {
     const last = Math.min(commitIndex, log.lastIndex);
     for (let index = Math.max(previous + 1, log.firstIndex - 1); index <= last; index++) {
       const committed = this.context.ghosts.committed(index);
-      if (committed !== undefined && committed.prefixHash !== log.prefixHashAt(index))
+      if (committed !== undefined && committed.prefixHash !== log.prefixHashAt(index)) {
         this.reportDiffering(node, index, committed);
+      }
     }
   }
 

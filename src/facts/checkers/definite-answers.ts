@@ -20,9 +20,9 @@ export class DefiniteAnswers implements Checker {
 
   onEffect(node: NodeView, index: number, asked: Asked, tookEffect: boolean): void {
     if (!tookEffect || asked.client === null) return;
-    if (this.failed[asked.id] === true)
+    if (this.failed[asked.id] === true) {
       this.reportViolation(asked, 'took-effect-after-failing', 'apply', index, node.id);
-    else this.effects[asked.id] = index;
+    } else this.effects[asked.id] = index;
   }
 
   onReturned(asked: Asked): void {

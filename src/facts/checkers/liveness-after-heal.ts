@@ -107,8 +107,9 @@ export class LivenessAfterHeal implements Checker {
     const { moment, ghosts } = this.context;
     if (isLost(ghosts)) return undefined;
     const leader = moment.nowUs - this.lastChangeUs < this.stableUs ? undefined : soleLeader(ghosts);
-    if (leader === undefined)
+    if (leader === undefined) {
       return { clause: 'no-stable-leader', what: `no leader was stable for ${this.stableUs / 1000} ms` };
+    }
     if (!this.readSucceeded) return { clause: 'read-failed', what: 'a new read did not succeed' };
     if (!this.writeSucceeded) return { clause: 'write-failed', what: 'a new write did not succeed' };
     const unfinished = unfinishedBy(leader, ghosts);

@@ -119,8 +119,9 @@ export class LivenessUnderPartitions implements Checker {
     if (from !== 'leader') return;
     this.leadLostUs = moment.nowUs;
     if (moment.nowUs - this.sinceUs > this.spanUs) this.beginNow();
-    if (++this.leadsLost >= RESTLESS)
+    if (++this.leadsLost >= RESTLESS) {
       this.reportViolation('leader-does-not-stay', `lost its leader ${this.leadsLost} times`, node);
+    }
   }
 
   onEnd(): void {
@@ -129,8 +130,9 @@ export class LivenessUnderPartitions implements Checker {
 
   private receiveUnderCut(to: NodeId, lead: Lead | undefined): void {
     // The followers of a new leader have waited for its messages only since its election.
-    if (lead !== undefined && this.context.moment.nowUs - (lead.arrivedUs[to] ?? lead.sinceUs) > this.lateUs)
+    if (lead !== undefined && this.context.moment.nowUs - (lead.arrivedUs[to] ?? lead.sinceUs) > this.lateUs) {
       this.beginNow();
+    }
     this.heardIn[to] = this.span;
     this.look();
   }
@@ -166,12 +168,13 @@ export class LivenessUnderPartitions implements Checker {
     if (waitUs < this.spanUs && !this.couldReturn()) return;
     const [idle] = ghosts.leaders;
     if (idle === undefined) this.reportViolation('no-leader', 'elected no leader');
-    else
+    else {
       this.reportViolation(
         'leader-without-majority',
         `kept node ${idle.id} as its leader, which is not connected to a majority`,
         idle,
       );
+    }
   }
 
   private couldReturn(): boolean {

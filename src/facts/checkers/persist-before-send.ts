@@ -79,8 +79,9 @@ export class PersistBeforeSend implements Checker {
     // The same holds if the reply was created after the write.
     if (madeAt === journal.length && node.currentTerm !== term) return;
     const position = journal.positionOf(matchIndex);
-    if (position <= madeAt && position > journal.durableLength)
+    if (position <= madeAt && position > journal.durableLength) {
       this.reportAck(node, 'entry-not-durable', term, matchIndex, journal);
+    }
   }
 
   private reportAck(node: NodeView, clause: AckClause, term: number, matchIndex: number, journal: JournalView): void {

@@ -54,13 +54,14 @@ export class RoleChanges implements Checker {
     const before = this.led.get(currentTerm);
     if (before === undefined) this.led.set(currentTerm, [id]);
     else if (!before.includes(id)) before.push(id);
-    else
+    else {
       this.reportViolation(
         node,
         'leader-twice',
         'becomeLeader',
         `Node ${id} became leader of term ${currentTerm} a second time.`,
       );
+    }
   }
 
   onVote(node: NodeView, previous: NodeId | null, previousTerm: number): void {

@@ -91,8 +91,9 @@ export class TransfersSucceed implements Checker {
     const { id, currentTerm, configuration } = candidate;
     const transfer = [...this.underWay.values()].find((each) => each?.target === id && each.term === currentTerm - 1);
     const others = this.context.ghosts.nodes.filter((node) => node !== candidate && node.up);
-    if (transfer === undefined || transfer === null || others.some((node) => node.currentTerm >= currentTerm))
+    if (transfer === undefined || transfer === null || others.some((node) => node.currentTerm >= currentTerm)) {
       return null;
+    }
     const willing = others.filter((node) => hasWholeLog(node, candidate)).map((node) => node.id);
     if (!isQuorum(configuration, [id, ...willing])) return null;
     return { begunUs: this.context.moment.nowUs, votes: [id], ...transfer };

@@ -44,7 +44,8 @@ export class CrashGoals implements GoalGroup {
     this.crashes[id] = undefined;
     if (commitIndex < before.commitIndex) this.reached['commit-index-restarted-low']++;
     if (before.torn) this.reached['torn-record-recovered']++;
-    if (currentTerm < before.term || (before.hasVoted && votedFor === null))
+    if (currentTerm < before.term || (before.hasVoted && votedFor === null)) {
       this.reached['vote-or-term-lost-in-a-crash']++;
+    }
   }
 }

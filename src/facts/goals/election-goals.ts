@@ -42,8 +42,9 @@ export class ElectionGoals implements GoalGroup {
     }
     if (from !== 'leader') return;
     if (isSameTerm && !isRemoved(node)) this.reached['leader-stepped-down-without-a-quorum']++;
-    if (role === 'follower' && endsUncommitted(this.ghosts, node))
+    if (role === 'follower' && endsUncommitted(this.ghosts, node)) {
       this.reached['leader-deposed-with-uncommitted-entries']++;
+    }
   }
 
   onLeader(leader: NodeView): void {
@@ -52,8 +53,9 @@ export class ElectionGoals implements GoalGroup {
       log: { lastIndex },
     } = leader;
     this.reached['leader-elected']++;
-    if (this.ghosts.leaders.some((other) => other.currentTerm !== currentTerm))
+    if (this.ghosts.leaders.some((other) => other.currentTerm !== currentTerm)) {
       this.reached['two-leaders-at-once-in-different-terms']++;
+    }
     if (currentTerm < this.ghosts.highestTermLed) this.reached['leader-of-an-old-term-crowned-late']++;
     if (endsUncommitted(this.ghosts, leader)) this.reached['leader-elected-with-uncommitted-older-entries']++;
     if (this.ghosts.nodes.some(({ up, log }) => up && log.lastIndex > lastIndex)) {
@@ -81,8 +83,9 @@ export class ElectionGoals implements GoalGroup {
   private isAfterSplitVote({ currentTerm }: NodeView, { from, fromTerm }: RoleChange): boolean {
     const { candidates, ghosts } = this;
     candidates[currentTerm] = (candidates[currentTerm] ?? 0) + 1;
-    if (from !== 'candidate' || ghosts.leaderOf(fromTerm) !== undefined || (candidates[fromTerm] ?? 0) < 2)
+    if (from !== 'candidate' || ghosts.leaderOf(fromTerm) !== undefined || (candidates[fromTerm] ?? 0) < 2) {
       return false;
+    }
     candidates[fromTerm] = 0;
     return true;
   }

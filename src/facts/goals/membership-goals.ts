@@ -61,8 +61,9 @@ export class MembershipGoals implements GoalGroup {
   /** The node was not in the initial configuration, and its log was empty. */
   onSnapshotInstalled({ id, log }: NodeView): void {
     const [initial] = this.ghosts.configurations;
-    if (log.lastIndex === 0 && initial !== undefined && !isMember(initial, id))
+    if (log.lastIndex === 0 && initial !== undefined && !isMember(initial, id)) {
       this.reached['node-added-caught-up-by-snapshot']++;
+    }
   }
 
   onRole(node: NodeView, { from, fromTerm }: RoleChange): void {

@@ -49,8 +49,9 @@ export class ReplicationGoals implements GoalGroup {
     nextIndex: number,
   ): void {
     // A new leader does not know the follower's log yet, so its `nextIndex` may be lower than necessary.
-    if (matchIndex === 0 && this.hasEntry(follower, log, nextIndex))
+    if (matchIndex === 0 && this.hasEntry(follower, log, nextIndex)) {
       this.reached['next-index-below-what-a-follower-has']++;
+    }
     const lag = this.lagging[follower];
     const isLagging = lag !== undefined && lag.leader === id && lag.term === currentTerm;
     if (log.lastIndex - matchIndex >= LONG_WAY) {
@@ -76,7 +77,8 @@ export class ReplicationGoals implements GoalGroup {
 
   private leaderCommits({ id, commitIndex, log, currentTerm }: NodeView, previous: number): void {
     if (log.termAt(previous + 1) < currentTerm) this.reached['older-term-entry-committed-indirectly']++;
-    if (!this.ghosts.isHolder(id, commitIndex, log.prefixHashAt(commitIndex)))
+    if (!this.ghosts.isHolder(id, commitIndex, log.prefixHashAt(commitIndex))) {
       this.reached['committed-before-the-leaders-own-disk-had-it']++;
+    }
   }
 }

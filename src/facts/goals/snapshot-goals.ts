@@ -74,8 +74,9 @@ export class SnapshotGoals implements GoalGroup {
   /** A leader repeats a later chunk because the answer was lost. The transfer continues instead of starting over. */
   onChunkSent({ id }: NodeView, to: NodeId, index: number, offset: number): void {
     const last = this.sent[to];
-    if (offset > 0 && last?.leader === id && last.index === index && last.offset === offset)
+    if (offset > 0 && last?.leader === id && last.index === index && last.offset === offset) {
       this.reached['snapshot-transfer-resumed']++;
+    }
     this.sent[to] = { leader: id, index, offset };
   }
 }

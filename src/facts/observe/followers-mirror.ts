@@ -56,8 +56,9 @@ export class FollowersMirror {
   }
 
   compareAll(): void {
-    for (const { id } of this.progress)
+    for (const { id } of this.progress) {
       this.compare(present(this.followed[id], 'each follower of the progress is known'));
+    }
   }
 
   /**

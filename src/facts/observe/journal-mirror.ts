@@ -220,8 +220,9 @@ export class JournalMirror implements JournalView {
     if (index <= log.lastIndex) this.truncateFrom(index, position);
     log.append(entry);
     this.positions.push(position);
-    if (!this.isReadingBack)
+    if (!this.isReadingBack) {
       this.addPending({ type: 'entry', position, index, term: entry.term, prefixHash: log.lastHash, next: null });
+    }
   }
 
   private truncateFrom(index: number, position: number): void {

@@ -157,8 +157,9 @@ export class NodeMirror implements NodeView {
         this.tellConfiguration(configuration, state);
       }
     }
-    if (this.commitIndex > commitIndex)
+    if (this.commitIndex > commitIndex) {
       facts.onCommit(this, commitIndex, role === 'leader' && this.currentTerm === currentTerm);
+    }
     if (isUnusual && this.snapshot !== snapshot && this.snapshot !== null && heard?.type !== 'chunk') {
       facts.onSnapshotTaken(this, this.snapshot);
     }
@@ -240,8 +241,9 @@ export class NodeMirror implements NodeView {
       this.votes = 0;
       facts.onTerm(this, previous.currentTerm);
     }
-    if (votedFor !== previous.votedFor || (isNewTerm && votedFor !== null))
+    if (votedFor !== previous.votedFor || (isNewTerm && votedFor !== null)) {
       facts.onVote(this, previous.votedFor, previous.currentTerm);
+    }
     if (role !== previous.role || (isNewTerm && role !== 'follower')) {
       assert(ROLES.includes(role), 'the role of a node must be follower, candidate or leader', role);
       const ledBefore = previous.role === 'leader';

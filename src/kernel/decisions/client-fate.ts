@@ -113,8 +113,6 @@ function delay(what: What): NamedValue {
 }
 
 function of(what: What, { client }: NameParts): string {
-  return (
-    `${what === 'answer' && client !== '0' ? 'to' : 'of'} ` +
-    `${client === '0' ? 'the probe' : `client ${client ?? ''}`}`
-  );
+  const preposition = what === 'answer' && client !== '0' ? 'to' : 'of';
+  return `${preposition} ${client === '0' ? 'the probe' : `client ${client ?? ''}`}`;
 }

@@ -1,7 +1,6 @@
 // `NodeMirror.step` skips most comparisons if a step looks usual. That must not hide a fact.
 
 import { afterEach, expect, test } from 'vitest';
-import { present } from '../../../src/base/assert.ts';
 import { JournalMirror } from '../../../src/facts/observe/journal-mirror.ts';
 import { NodeMirror } from '../../../src/facts/observe/node-mirror.ts';
 import { FACTS } from '../../../src/facts/tellers.ts';
@@ -36,7 +35,7 @@ function observed(testCase: Case, forcesSlowPath: boolean) {
     return original.followUnusual.apply(this, values);
   };
   const inspect: System['inspect'] = (settings, moment) => {
-    const inspection = present(raftSystem.inspect?.(settings, moment), 'the inspection of Raft');
+    const inspection = raftSystem.inspect(settings, moment);
     const record =
       (fact: string) =>
       (...values: readonly unknown[]) =>
