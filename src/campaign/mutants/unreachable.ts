@@ -17,8 +17,9 @@ export function whyUnreachable(needs: Needs | undefined, profile: Profile, nodes
     return `it needs ${enumerated([...new Set(faults)], 'or')}, which the profile ${profile.name} does not include`;
   }
   const lacking = (features ?? []).filter((feature) => profile.features?.includes(feature) === false);
-  if (lacking.length > 0)
+  if (lacking.length > 0) {
     return `it needs ${enumerated([...new Set(lacking)], 'and')}, which the profile ${profile.name} does not use`;
+  }
   const drawn = nodes === undefined ? profile.sizes : [nodes];
   if (sizes !== undefined && !sizes.some((size) => drawn.includes(size))) {
     const which =

@@ -129,8 +129,9 @@ class StepChanges {
         heard: [],
       }));
     const matched = isLeader ? progress : [];
-    if (installed !== null)
+    if (installed !== null) {
       return [...role, ...votes, ...installed, ...configuration, ...lowered, ...matched, ...transfer];
+    }
     const { removedFrom, appendedFrom } = this.log;
     const base = node.log.firstIndex - 1;
     const compacted =
@@ -154,8 +155,9 @@ class StepChanges {
 
   readonly listener: Partial<Facts> = {
     onTerm: ({ role, currentTerm }) => {
-      if (role === 'follower')
+      if (role === 'follower') {
         this.role = [{ text: `moves to term ${currentTerm}`, sets: ['term'], needs: [], heard: ['term'] }];
+      }
     },
     onRole: (node, { from, fromTerm }) => {
       this.roleBefore = from;
@@ -243,8 +245,9 @@ class StepChanges {
       this.snapshot.push({ text, sets: ['snapshot'], needs: ['commit', 'configuration'], heard: [] });
     },
     onProgress: (_node, follower, previous, matchIndex) => {
-      if (matchIndex !== previous)
+      if (matchIndex !== previous) {
         this.progress.push({ text: null, sets: [matchOf(follower)], needs: [], heard: [entryOf(matchIndex)] });
+      }
     },
   };
 

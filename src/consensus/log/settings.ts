@@ -137,8 +137,9 @@ export function checkSettings(settings: ConsensusSettings): readonly SettingsPro
   const problems: SettingsProblem[] = [];
   for (const [name, min, max] of settingRanges) {
     const value = settings[name] ?? min;
-    if (!Number.isInteger(value) || value < min || value > max)
+    if (!Number.isInteger(value) || value < min || value > max) {
       problems.push({ path: name, problem: rangeProblem(name) });
+    }
   }
   const { electionTimeoutMinUs, electionTimeoutMaxUs, heartbeatUs } = settings;
   if (electionTimeoutMaxUs < electionTimeoutMinUs) {
@@ -182,8 +183,9 @@ function checkMembers({ voters, learners }: ConsensusSettings, problems: Setting
   if (voters !== null && !isAscending(voters)) {
     problems.push({ path: 'voters', problem: 'must be in ascending order, without duplicates' });
   }
-  if (!isAscending(learners))
+  if (!isAscending(learners)) {
     problems.push({ path: 'learners', problem: 'must be in ascending order, without duplicates' });
+  }
   const both = learners.find((learner) => voters?.includes(learner));
   if (both !== undefined) problems.push({ path: 'learners', problem: `must not name node ${both}, which is a voter` });
 }

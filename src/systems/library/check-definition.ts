@@ -37,20 +37,23 @@ export function checkDefinition<Body>(library: RaftLibrary<Body>): void {
   refuseUnknown('member', Object.keys(library), Object.keys(MEMBERS));
   refuseUnknown('setting in `fixed`', Object.keys(library.fixed ?? {}), Object.keys(FIXED));
   refuseUnknown('feature', library.features ?? [], Object.keys(FEATURES));
-  if (typeof library.start !== 'function')
+  if (typeof library.start !== 'function') {
     throw new ContractError('raftLibrary needs a function `start`, which creates a node');
+  }
 }
 
 function refuseUnknown(what: string, given: readonly string[], known: readonly string[]): void {
   const unknown = given.find((name) => !known.includes(name));
-  if (unknown !== undefined)
+  if (unknown !== undefined) {
     throw new ContractError(`raftLibrary does not know the ${what} \`${unknown}\`; ${suggestion(unknown, known)}`);
+  }
 }
 
 /** Nodes can have more members than the host uses. */
 export function checkNode(node: unknown, features: readonly LibraryFeature[]): void {
-  if (typeof node !== 'object' || node === null)
+  if (typeof node !== 'object' || node === null) {
     throw new ContractError(`\`start\` must return the node, but returned ${String(node)}`);
+  }
   const need = (method: keyof LibraryNode, reason = ''): void => {
     if (typeof Reflect.get(node, method) === 'function') return;
     const methods = membersOf(node).filter((name) => name !== method && typeof Reflect.get(node, name) === 'function');

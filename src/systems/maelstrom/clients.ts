@@ -58,8 +58,9 @@ class Successes {
   }
 
   answered(request: JsonObject, reply: JsonObject): void {
-    if (typeIn(reply) !== 'error' && this.workload.onlyReads?.(request) !== true)
+    if (typeIn(reply) !== 'error' && this.workload.onlyReads?.(request) !== true) {
       this.succeededTypes.add(typeIn(request));
+    }
   }
 
   hasNeverSucceeded(type: string): boolean {

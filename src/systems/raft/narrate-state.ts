@@ -118,10 +118,12 @@ function describeReads(state: RaftState): readonly string[] {
 function describePendingRead(state: RaftState, { asker, readIndex, round }: PendingRead): string {
   const needs: string[] = [];
   if (readIndex === null) needs.push(`an entry of term ${state.currentTerm} is committed`);
-  if (round > state.answeredRound)
+  if (round > state.answeredRound) {
     needs.push(`a majority has answered round ${round} (so far: ${state.answeredRound})`);
-  if (asker.type === 'client' && readIndex !== null && readIndex > state.lastApplied)
+  }
+  if (asker.type === 'client' && readIndex !== null && readIndex > state.lastApplied) {
     needs.push(`index ${readIndex} is applied`);
+  }
   const who =
     asker.type === 'client'
       ? `request ${asker.request} to read ${asker.read.key}`

@@ -82,8 +82,9 @@ class WrittenJournal {
       };
     }
     const vote = (problem: string): Problem => ({ path: 'votedFor', problem, value: votedFor });
-    if (votedFor !== null && !nodes.includes(votedFor))
+    if (votedFor !== null && !nodes.includes(votedFor)) {
       return vote(`must be null or one of the nodes ${nodes.join(', ')}`);
+    }
     if (votedFor !== null && term === 0) return vote('must be null in term 0, which has no election');
     if (term === this.term && this.votedFor !== null && votedFor !== this.votedFor) {
       return vote(`must be ${this.votedFor}, as in the previous hardState of this term`);

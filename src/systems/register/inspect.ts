@@ -148,18 +148,20 @@ function servesAgain(collector: ViolationCollector, moment: Moment): Watch {
     ended(calm) {
       if (!calm) return;
       const probes = registerProbes.length;
-      if (answered < probes)
+      if (answered < probes) {
         collector.report(checker, {
           clause: 'probe-unanswered',
           message: `All was healed, but ${answered} of ${probes} probes were answered.`,
           awaitedSince: healedAt,
         });
-      if (waiting() > 0)
+      }
+      if (waiting() > 0) {
         collector.report(checker, {
           clause: 'left-waiting',
           message: `All was healed, but ${waiting()} requests were left waiting.`,
           awaitedSince: healedAt,
         });
+      }
     },
   };
 }

@@ -35,8 +35,9 @@ export function parseJournal(input: readonly unknown[]): Parsed<readonly Registe
     input,
     (each) => parsedBy(record, each),
     ({ value: own }) => {
-      if (written.has(own))
+      if (written.has(own)) {
         return { path: 'value', problem: 'must differ from all before it: each value is written once', value: own };
+      }
       written.add(own);
       return null;
     },

@@ -45,10 +45,12 @@ export class HostedReads {
 
   /** A late confirmation of a read that was answered already means nothing. */
   confirm(request: RequestId, index: number): void {
-    if (!Number.isSafeInteger(index) || index < 0)
+    if (!Number.isSafeInteger(index) || index < 0) {
       throw new ContractError(`it confirmed a read with the index ${index}`);
-    if (this.requested.get(request) !== this.node)
+    }
+    if (this.requested.get(request) !== this.node) {
       throw new ContractError(`it confirmed the read ${request}, which node ${this.node} was never asked for`);
+    }
     const read = this.waiting.get(request);
     if (read === undefined || read.index !== null) return;
     read.index = index;

@@ -28,8 +28,9 @@ export class MemberChanges {
     } = leader;
     const named = change.type === 'changeVoters' ? change.voters : [change.node];
     if (named.some((node) => !nodes.includes(node))) return refuse('no-such-node');
-    if (this.pending !== null || configuration.oldVoters !== null || index > commitIndex)
+    if (this.pending !== null || configuration.oldVoters !== null || index > commitIndex) {
       return refuse('change-in-progress');
+    }
     const objection = objectionTo(configuration, change);
     if (objection !== null) return refuse(objection);
     const target = { ...configurationFor(configuration, change), oldVoters: null };
@@ -44,8 +45,9 @@ export class MemberChanges {
     adopted: { index, configuration },
     commitIndex,
   }: Pick<Leader, 'adopted' | 'commitIndex'>): RequestId | null {
-    if (this.pending === null || index > commitIndex || !isSameConfiguration(configuration, this.pending.target))
+    if (this.pending === null || index > commitIndex || !isSameConfiguration(configuration, this.pending.target)) {
       return null;
+    }
     return this.giveUp();
   }
 

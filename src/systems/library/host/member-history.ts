@@ -16,8 +16,9 @@ export function checkedMembers(
 ): Configuration {
   const lists = [voters ?? NONE, oldVoters ?? NONE, learners];
   const unknown = lists.flat().find((node) => !nodes.includes(node));
-  if (unknown !== undefined)
+  if (unknown !== undefined) {
     throw new ContractError(`it uses node ${unknown} as a member, but the nodes are ${nodes.join(', ')}`);
+  }
   const [ascendingVoters = NONE, ascendingOld = NONE, ascendingLearners = NONE] = lists.map((list) =>
     [...new Set(list)].sort((one, other) => one - other),
   );

@@ -85,8 +85,9 @@ export class Replica {
         return;
       }
       case 'truncate':
-        if (change.fromIndex <= log.baseIndex)
+        if (change.fromIndex <= log.baseIndex) {
           throw new ContractError(`it removed entry ${change.fromIndex}, which is part of a snapshot`);
+        }
         if (change.fromIndex <= log.lastIndex) log.truncateFrom(change.fromIndex);
         return;
       case 'snapshot':
@@ -147,8 +148,9 @@ export class Replica {
   private install({ index, term, data }: LibrarySnapshot): void {
     const contents = contentsOf(data);
     const { members } = contents;
-    if (members !== undefined && members.index > this.members.current.index)
+    if (members !== undefined && members.index > this.members.current.index) {
       this.members.use(members.index, members.configuration);
+    }
     // The node can have applied more than its own snapshot contains.
     const machine = index > this.lastApplied ? this.machine : new HostedStateMachine();
     machine.restore(contents);
@@ -181,8 +183,9 @@ export class Replica {
       };
     }
     const proposal = this.proposalOf(data);
-    if (proposal === null)
+    if (proposal === null) {
       return { term, timeUs: 0, command: null, hash: hashWords(term, 0), bytes: 0, data: null, isOwn };
+    }
     const { command, hash, data: text } = proposal;
     return { term, timeUs: 0, command, hash: hashWords(term, hash), bytes: text.length, data: text, isOwn };
   }

@@ -54,8 +54,9 @@ export class FinalReads {
   }
 
   asked(operation: number, node: NodeId, { event, nowUs }: Moment): void {
-    if (!this.reads.has(operation))
+    if (!this.reads.has(operation)) {
       this.reads.set(operation, { node, askedAt: event, askedUs: nowUs, answeredAt: 0, reply: null });
+    }
   }
 
   answered(operation: number, reply: JsonObject, event: number): void {

@@ -135,8 +135,9 @@ class Inspector {
       this.reached('a client was answered');
       if (typeIn(answer.result) !== 'error') this.reached(replyGoal(typeIn(answer.result)));
       const mistake = WORKLOADS[this.settings.workloadName].mistakeIn?.(command.body, answer.result) ?? null;
-      if (mistake !== null)
+      if (mistake !== null) {
         this.report('history', { clause: 'wrong-reply', message: `Client c${client}: ${mistake}.` });
+      }
       if (this.isFinal(client)) this.finalReads.answered(operation, answer.result, this.moment.event);
       else this.finalReads.acknowledged(command.body, this.moment.event);
     },

@@ -35,8 +35,9 @@ function judgeAt(recording: Recording, model: HistoryModelName, level: Transacti
     total: undefined,
     allowsNegativeBalances: false,
   });
-  if (!judged.ok)
+  if (!judged.ok) {
     return { clause: 'malformed-history', message: `The replies can't be judged: ${judged.problem.message}.` };
+  }
   const { verdict } = judged;
   if (verdict.verdict === 'ok') return null;
   // Such a history is too short, or nobody has read what was written.

@@ -32,9 +32,9 @@ export class ClientRequests {
     if (command === undefined || clientName(command.client) !== dest) return unaskedReply(line);
     const type = typeIn(command.body);
     this.lastAnswers.set(`${node}/${type}`, line);
-    if (typeIn(body) === 'error' && NOT_UNDERSTOOD.includes(body['code']))
+    if (typeIn(body) === 'error' && NOT_UNDERSTOOD.includes(body['code'])) {
       getOrAdd(this.rejections, type, () => ({ node, line, event }));
-    else this.rejections.set(type, null);
+    } else this.rejections.set(type, null);
     // As in Maelstrom, a client ignores all answers but the first.
     const isFirst = !this.answeredRequests.has(request);
     this.answeredRequests.add(request);

@@ -143,11 +143,11 @@ export class ProgramNode implements MaelstromNode, MachineOwner {
       }
       case 'timer':
         this.timers.fired(event.timer);
-        if (event.timer === 'wake')
+        if (event.timer === 'wake') {
           this.run(() => {
             this.process.wake();
           });
-        else this.writeBack();
+        } else this.writeBack();
         break;
       case 'resumed': {
         const { signal } = event;

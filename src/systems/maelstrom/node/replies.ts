@@ -28,14 +28,16 @@ export function answerOf(workload: WorkloadName, body: JsonObject, line: string)
       : { type: 'unknown' };
   }
   const members = Object.hasOwn(replies, type) ? replies[type] : undefined;
-  if (members === undefined)
+  if (members === undefined) {
     return wrong(
       `answered with ${type === '' ? 'no type' : `the type "${type}"`}, ` +
         `but clients of ${workload} expect ${Object.keys(replies).join(', ')} or error`,
     );
+  }
   const missing = Object.entries(members).find(([member, kind]) => !isOfType(body[member], kind));
-  if (missing !== undefined)
+  if (missing !== undefined) {
     return wrong(`must answer with "${missing[0]}"${missing[1] === 'any' ? '' : `, ${WORDS[missing[1]]},`} in ${type}`);
+  }
   const nullLists = Object.keys(members).filter((member) => members[member] === 'list' && body[member] === null);
   return {
     type: 'ok',

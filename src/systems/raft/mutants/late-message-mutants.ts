@@ -110,8 +110,9 @@ export const lateMessageMutants = sharing({ area: 'reads-clients-transfer' }, [
     profile: 'reads',
     needs: { features: ['reads'], faults: ['clog', 'partition'] },
     around: (state, event, step, tookEffect) => {
-      if (event.type !== 'request' || event.command?.type !== 'read' || event.command.way === 'follower')
+      if (event.type !== 'request' || event.command?.type !== 'read' || event.command.way === 'follower') {
         return step(event);
+      }
       const attempts = state.pendingReads.filter(
         ({ asker }) => asker.type === 'client' && asker.read === event.command,
       );

@@ -58,8 +58,9 @@ export const silenceMutants = sharing({ area: 'election' }, [
     profile: 'membership',
     needs: { sizes: [1] },
     around: (state, event, step, tookEffect) => {
-      if (event.type !== 'resumed' || event.signal.type !== 'durable' || !rules.isOwnWrite(state, event.signal))
+      if (event.type !== 'resumed' || event.signal.type !== 'durable' || !rules.isOwnWrite(state, event.signal)) {
         return step(event);
+      }
       state.durableIndex = Math.max(state.durableIndex, event.signal.index);
       tookEffect();
       return [];

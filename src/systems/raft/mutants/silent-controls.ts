@@ -53,8 +53,9 @@ export const silentControls: readonly SilentControl[] = [
     source: 'Raft Fig. 2, AppendEntries 5',
     shownBy: 'lagging-follower-caught-up',
     around: misread((event) => {
-      if (event.type !== 'message' || event.message.type !== 'appendEntries' || event.message.entries.length === 0)
+      if (event.type !== 'message' || event.message.type !== 'appendEntries' || event.message.entries.length === 0) {
         return event;
+      }
       return { ...event, message: { ...event.message, leaderCommit: 0 } };
     }),
   },

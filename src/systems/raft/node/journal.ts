@@ -112,8 +112,9 @@ export function recover(records: readonly (JournalRecord | Damaged)[]): Recovere
         log.reset(snapshot.index, snapshot.term, record.entries);
         break;
       case 'damaged':
-        if (record.synced)
+        if (record.synced) {
           return { ok: false, reason: `record ${position + 1} of the journal is damaged and had been synced` };
+        }
         position = records.length;
         break;
       default:
