@@ -154,10 +154,11 @@ function truncate({ machine: { files } }: FileHost, path: string, size: number):
 function read(host: FileHost, [file, buffer, start, length, position, callback]: Arguments): undefined {
   const target = part(buffer, start, length);
   if (file === 0) host.input.read(target, (count) => host.callLater(callback, [null, count]));
-  else
+  else {
     answer(host, callback, () =>
       host.machine.files.read(Number(file), target, typeof position === 'number' ? position : null),
     );
+  }
 }
 
 function write(host: FileHost, [file, buffer, start, length, position, callback]: Arguments): undefined {

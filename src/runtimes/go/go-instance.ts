@@ -28,8 +28,9 @@ export class GoInstances {
 
   /** The process must not have ended with an exception. */
   giveBack(instance: GoInstance): void {
-    if (this.image !== null && this.free.length < KEPT_INSTANCES && instance.reset(this.image))
+    if (this.image !== null && this.free.length < KEPT_INSTANCES && instance.reset(this.image)) {
       this.free.push(instance);
+    }
   }
 }
 

@@ -53,8 +53,9 @@ export class GoLibrary implements Channel {
       return { bytes, length: 0 };
     }
     const nowUs = Number(header.getBigUint64(PLACE.now, true));
-    if (event === EVENT.start)
+    if (event === EVENT.start) {
       this.nodes.set(number, new GoNode(this.program, nowUs, header.getUint32(PLACE.seed, true)));
+    }
     const node = present(this.nodes.get(number), 'the node is running');
     node.machine.setTime(nowUs);
     return event === EVENT.wake ? node.wake() : node.handle(bytes);

@@ -39,8 +39,9 @@ function compiled(file: Uint8Array): WebAssembly.Module {
 function otherTarget(module: WebAssembly.Module): string | null {
   const imports = [...new Set(WebAssembly.Module.imports(module).map((each) => each.module))];
   const exports = new Set(WebAssembly.Module.exports(module).map(({ name }) => name));
-  if (imports.some((name) => name.startsWith('wasi')))
+  if (imports.some((name) => name.startsWith('wasi'))) {
     return 'it was built for WASI (GOOS=wasip1 or another compiler), and not for JavaScript';
+  }
   const hasGoImports = imports.some((name) => name === 'gojs' || name === 'go');
   if (!['mem', 'run', 'resume', 'getsp'].every((name) => exports.has(name))) {
     return hasGoImports

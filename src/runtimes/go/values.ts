@@ -63,8 +63,9 @@ export function errorValue(message: string, code: string | undefined): ObjectVal
 }
 
 export function memberOf(value: Value, name: string): Value {
-  if (value === undefined || value === null)
+  if (value === undefined || value === null) {
     throw new ThrownValue(`cannot read the member ${name} of ${String(value)}`);
+  }
   if (typeof value !== 'object') return undefined;
   if (value instanceof Uint8Array || Array.isArray(value)) return name === 'length' ? value.length : undefined;
   return value.get(name);

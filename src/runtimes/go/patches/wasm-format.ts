@@ -118,14 +118,18 @@ export function functionNumbers(module: Uint8Array, sections: readonly Section[]
  */
 export function goVersion(module: Uint8Array, sections: readonly Section[]): string | null {
   const reader = customSection(module, sections, 'producers');
-  for (let fields = reader.u32(); fields > 0 && reader.hasMore; fields--) {
+  for (let left = reader.u32(); left > 0 && reader.hasMore; left--) {
     const field = reader.text();
-    for (let left = reader.u32(); left > 0 && reader.hasMore; left--) {
-      const [name, version] = [reader.text(), reader.text()];
-      if (field === 'language' && name === 'Go') return version;
-    }
+    const versions = versionsByName(reader);
+    if (field === 'language') return versions.get('Go') ?? null;
   }
   return null;
+}
+
+function versionsByName(reader: WasmReader): ReadonlyMap<string, string> {
+  const versions = new Map<string, string>();
+  for (let left = reader.u32(); left > 0 && reader.hasMore; left--) versions.set(reader.text(), reader.text());
+  return versions;
 }
 
 /** Returns a reader for the content of the section with this name. It is empty if there is no such section. */

@@ -36,8 +36,9 @@ function startNode(image: Image, host: LibraryHost): LibraryNode {
     machine.setTime(host.now());
     const result = process.during(body);
     if (log.failure !== null) throw log.failure;
-    if (process.exitCode !== null)
+    if (process.exitCode !== null) {
       throw new Error(log.lastError || `the library ended its process with the code ${process.exitCode}`);
+    }
     if (process.wakeAtUs !== wakeAtUs) {
       wakeAtUs = process.wakeAtUs;
       if (wakeAtUs !== Infinity) host.wakeAt(wakeAtUs);

@@ -90,13 +90,14 @@ function reportRejections(process: Emitter): boolean {
   host.unobserved(() => {
     for (let i = 0; i < promises.length; i++) {
       const promise = promises[i];
-      if (typeof then === 'function')
+      if (typeof then === 'function') {
         Reflect.apply(then, promise, [
           undefined,
           (reason: unknown) => {
             rejections.push({ reason, promise });
           },
         ]);
+      }
     }
     host.settle();
   });

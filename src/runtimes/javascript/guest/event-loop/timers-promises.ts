@@ -59,10 +59,11 @@ async function* setInterval<T>(delayMs?: number, value?: T, { signal }: Options 
   try {
     for (;;) {
       if (signal?.aborted === true) throw abortError(signal);
-      if (passed === 0)
+      if (passed === 0) {
         await new Promise<void>((resolve) => {
           wake = resolve;
         });
+      }
       for (; passed > 0; passed--) yield value;
     }
   } finally {

@@ -155,10 +155,11 @@ export function runDueTimers(): void {
   for (let next = alarms.next; next !== undefined && next.timeUs <= nowUs; next = alarms.next) {
     alarms.pop();
     const { task } = next;
-    if (task.timer.alarm === task)
+    if (task.timer.alarm === task) {
       runCallback(() => {
         run(task);
       });
+    }
   }
 }
 

@@ -63,10 +63,11 @@ export function flagsOf(flags: string | number): OpenFlags {
     };
   }
   const found = FLAGS[flags.replace(/[xs]/g, '')];
-  if (found === undefined)
+  if (found === undefined) {
     throw Object.assign(new TypeError(`The argument 'flags' is invalid. Received '${flags}'`), {
       code: 'ERR_INVALID_ARG_VALUE',
     });
+  }
   return flags.includes('x') ? { ...found, exclusive: true } : found;
 }
 
@@ -118,8 +119,9 @@ function readInput(target: Uint8Array): number {
   if (rest.length === 0) {
     const { chunks, isOver } = takeInput();
     if (chunks.length === 0 && !isOver) {
-      if (++attempts > MOST_ATTEMPTS)
+      if (++attempts > MOST_ATTEMPTS) {
         throw Object.assign(new Error(ADVICE), { code: 'ERR_FEATURE_UNAVAILABLE_ON_PLATFORM' });
+      }
       const error = fileError('EAGAIN', 'read');
       error.message += ` (${ADVICE})`;
       throw error;

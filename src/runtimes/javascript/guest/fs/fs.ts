@@ -14,10 +14,11 @@ type Done = (error: unknown, ...results: unknown[]) => void;
 
 function doneIn(given: unknown[]): Done {
   const done = given.pop();
-  if (typeof done === 'function')
+  if (typeof done === 'function') {
     return (...results) => {
       Reflect.apply(done, undefined, results);
     };
+  }
   throw Object.assign(new TypeError(`The "cb" argument must be of type function. Received ${String(done)}`), {
     code: 'ERR_INVALID_ARG_TYPE',
   });

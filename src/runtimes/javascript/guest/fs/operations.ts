@@ -134,10 +134,11 @@ function rm(path: unknown, { recursive = false, force = false }: Options = {}): 
   const full = files.pathOf(path);
   try {
     const { type } = files.stat(full, 'rm');
-    if (type === 'folder' && !recursive)
+    if (type === 'folder' && !recursive) {
       throw Object.assign(new Error(`Path is a directory: rm returned EISDIR (is a directory) ${full}`), {
         code: 'ERR_FS_EISDIR',
       });
+    }
     if (type === 'folder') for (const name of files.list(full)) rm(paths().join(full, name), { recursive });
     files.remove(full, type);
   } catch (error) {
@@ -155,8 +156,9 @@ function readdir(path: unknown, given?: Given): unknown[] {
       return recursive && entry.stats.isDirectory() ? [entry, ...found(full)] : [entry];
     });
   if (!withFileTypes && !recursive) return files.list(root);
-  if (!withFileTypes)
+  if (!withFileTypes) {
     return found(root).map(({ name, parentPath }) => paths().relative(root, paths().join(parentPath, name)));
+  }
   return found(root).map(({ name, parentPath, stats }) => ({
     name,
     parentPath,

@@ -16,8 +16,8 @@ export function soon<T>(operation: () => T): Promise<T> {
         resolve(value);
       });
     } catch (error) {
-      // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors -- It is an error of the operation.
       addCompleted(() => {
+        // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors -- It is an error of the operation.
         reject(error);
       });
     }
@@ -77,8 +77,9 @@ class FileHandle {
 
   read(target?: unknown, offset?: unknown, length?: number, position?: unknown): Promise<unknown> {
     return soon(() => {
-      if (ArrayBuffer.isView(target))
+      if (ArrayBuffer.isView(target)) {
         return { bytesRead: read(this.fd, target, offset, length, position), buffer: target };
+      }
       const given = typeof target === 'object' && target !== null && 'buffer' in target ? target.buffer : undefined;
       const bytes = ArrayBuffer.isView(given) ? given : buffer().Buffer.alloc(16384);
       return { bytesRead: read(this.fd, bytes, target), buffer: bytes };

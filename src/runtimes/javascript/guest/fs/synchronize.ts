@@ -12,11 +12,11 @@ export function whenSynchronized(done: () => void): void {
       state.pending--;
       callback();
     };
-    if (isReturned)
+    if (isReturned) {
       turn(() => {
         runCallback(proceed);
       });
-    else addTick(proceed);
+    } else addTick(proceed);
   });
   isReturned = true;
 }

@@ -52,8 +52,9 @@ export function makeConsole(output: Write = toOutput, errors: Write = toErrors):
     dirxml: log,
     table: log,
     assert: (condition: unknown, ...given: unknown[]) => {
-      if (condition === undefined || condition === null || condition === false || condition === 0 || condition === '')
+      if (condition === undefined || condition === null || condition === false || condition === 0 || condition === '') {
         error(...(given.length === 0 ? ['Assertion failed'] : ['Assertion failed:', ...given]));
+      }
     },
     count: (label = 'default') => {
       counts.set(label, (counts.get(label) ?? 0) + 1);

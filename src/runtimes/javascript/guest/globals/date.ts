@@ -43,8 +43,9 @@ export function installDate(): void {
   define('toTimeString', function toTimeString(this: Date) {
     return textOf(this, (_day, time) => time);
   });
-  for (const name of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'])
+  for (const name of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString']) {
     define(name, inUtc(Reflect.get(prototype, name)));
+  }
   const replaced = makeDate();
   define('constructor', replaced);
   Object.defineProperty(globalThis, 'Date', { value: replaced, writable: true, configurable: true, enumerable: false });

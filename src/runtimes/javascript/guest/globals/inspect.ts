@@ -90,10 +90,11 @@ function showObject(value: object, context: Context, indent: number): string {
       context.options,
       inspect,
     ]);
-    if (result !== value)
+    if (result !== value) {
       return typeof result === 'string'
         ? result.replaceAll('\n', `\n${' '.repeat(indent)}`)
         : show(result, context, indent);
+    }
   }
   if (context.above.includes(value)) {
     if (!context.circular.includes(value)) context.circular.push(value);
@@ -173,8 +174,9 @@ function leafText(value: object, name: string, indent: number): string | null {
   if (value instanceof RegExp) return String(value);
   if (value instanceof Promise) return 'Promise { <state unknown> }';
   if (value instanceof WeakMap || value instanceof WeakSet) return `${name} { <items unknown> }`;
-  if (value instanceof Number || value instanceof String || value instanceof Boolean)
+  if (value instanceof Number || value instanceof String || value instanceof Boolean) {
     return `[${name}: ${inspect(value.valueOf())}]`;
+  }
   return null;
 }
 
@@ -230,8 +232,9 @@ function group(prefix: string, brackets: string, members: readonly string[], con
   const [open = '', close = ''] = brackets;
   const parts = brackets === '[]' && members.length > FEW_ITEMS ? inColumns(members, context.width) : members;
   if (parts.length === 0) return `${prefix}${open}${close}`;
-  if (context.isCompact && parts === members && fitsInLine(parts, prefix.length + indent + 11, context))
+  if (context.isCompact && parts === members && fitsInLine(parts, prefix.length + indent + 11, context)) {
     return `${prefix}${open} ${parts.join(', ')} ${close}`;
+  }
   const space = ' '.repeat(indent + 2);
   return `${prefix}${open}\n${space}${parts.join(`,\n${space}`)}\n${' '.repeat(indent)}${close}`;
 }

@@ -31,10 +31,11 @@ export class TextDecoder {
     this.fatal = options.fatal ?? false;
     this.ignoreBOM = options.ignoreBOM ?? false;
     const decode = host.decoder(label, this.fatal, this.ignoreBOM);
-    if (decode === null)
+    if (decode === null) {
       throw Object.assign(new RangeError(`The "${label}" encoding is not supported`), {
         code: 'ERR_ENCODING_NOT_SUPPORTED',
       });
+    }
     this.#decode = decode;
   }
 
@@ -62,8 +63,9 @@ export function btoa(text: unknown): string {
 
 export function atob(text: unknown): string {
   const value = String(text).replaceAll(/[\t\n\f\r ]/g, '');
-  if (!/^[\w+/]*={0,2}$/.test(value) || value.replace(/=+$/, '').length % 4 === 1)
+  if (!/^[\w+/]*={0,2}$/.test(value) || value.replace(/=+$/, '').length % 4 === 1) {
     throw invalidCharacter('The string to be decoded is not correctly encoded.');
+  }
   return buffer().Buffer.from(value, 'base64').toString('latin1');
 }
 

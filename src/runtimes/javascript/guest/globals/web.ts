@@ -133,7 +133,7 @@ export class AbortSignal extends EventTarget {
     const any = new AbortSignal();
     for (const signal of signals) {
       if (signal.aborted) abort(any, signal.reason);
-      else
+      else {
         signal.addEventListener(
           'abort',
           () => {
@@ -141,6 +141,7 @@ export class AbortSignal extends EventTarget {
           },
           { once: true },
         );
+      }
     }
     return any;
   }

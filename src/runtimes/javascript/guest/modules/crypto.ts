@@ -37,13 +37,14 @@ function randomUUID(): string {
 
 function randomInt(first: number, second?: number | Done<number>, done?: Done<number>): number | undefined {
   const [min, max] = typeof second === 'number' ? [first, second] : [0, first];
-  if (!(max > min))
+  if (!(max > min)) {
     throw Object.assign(
       new RangeError(
         `The value of "max" is out of range. It must be greater than the value of "min" (${min}). Received ${max}`,
       ),
       { code: 'ERR_OUT_OF_RANGE' },
     );
+  }
   const value = min + Math.floor(((host.random() * 2 ** 21 + (host.random() >>> 11)) / 2 ** 53) * (max - min));
   return either(value, typeof second === 'function' ? second : done);
 }

@@ -42,10 +42,11 @@ function on(emitter: EventEmitter, event: string | symbol, options: Options = {}
         if (next !== undefined) yield next;
         else if (errors.length > 0) throw errors.shift();
         else if (isOver) return undefined;
-        else
+        else {
           await new Promise<void>((resolve) => {
             wake = resolve;
           });
+        }
       }
     } finally {
       stop();
@@ -98,11 +99,11 @@ function aborted(signal: AbortSignal | undefined): Error {
 }
 
 function addAbortListener(signal: AbortSignal, listener: Listener): Disposable {
-  if (signal.aborted)
+  if (signal.aborted) {
     queueMicrotask(() => {
       listener();
     });
-  else signal.addEventListener('abort', listener, { once: true });
+  } else signal.addEventListener('abort', listener, { once: true });
   return {
     [Symbol.dispose]: () => {
       signal.removeEventListener('abort', listener);

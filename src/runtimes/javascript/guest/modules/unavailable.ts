@@ -46,8 +46,9 @@ function ipVersion(text: string): 0 | 4 | 6 {
 
 export function unavailable(module: string): object {
   const result: Record<string, unknown> = {};
-  for (const name of host.exportNames(module).split(' '))
+  for (const name of host.exportNames(module).split(' ')) {
     if (name !== '' && name !== 'default') result[name] = notAvailable(module, name);
+  }
   return Object.assign(result, MEMBERS[module]);
 }
 

@@ -238,8 +238,9 @@ function parse(text: string, parsesQuery = false): unknown {
 
 function fileURLToPath(url: unknown): string {
   const { protocol, pathname } = new URL(url);
-  if (protocol !== 'file:')
+  if (protocol !== 'file:') {
     throw Object.assign(new TypeError('The URL must be of scheme file'), { code: 'ERR_INVALID_URL_SCHEME' });
+  }
   return decodeURIComponent(pathname);
 }
 

@@ -125,10 +125,11 @@ export class SmallInput extends EventEmitter {
     if (event === 'readable') {
       this.readableFlowing = false;
       setInterest(!this.readableEnded);
-      if (arrived.length > 0)
+      if (arrived.length > 0) {
         addTick(() => {
           this.proceed();
         });
+      }
     }
     return this;
   }
@@ -154,10 +155,11 @@ export class SmallInput extends EventEmitter {
     if (this.readableEnded) return this;
     this.readableFlowing = true;
     setInterest(true);
-    if (arrived.length > 0)
+    if (arrived.length > 0) {
       addTick(() => {
         this.proceed();
       });
+    }
     return this;
   }
 
@@ -176,10 +178,11 @@ export class SmallInput extends EventEmitter {
     const chunks = arrived.filter((chunk) => chunk !== null);
     if (chunks.length === 0) return null;
     arrived.splice(0, chunks.length);
-    if (arrived.length > 0)
+    if (arrived.length > 0) {
       addTick(() => {
         this.proceed();
       });
+    }
     const bytes = buffer().Buffer.concat(chunks.map(copyOf));
     return this.decoder === null ? bytes : this.decoder(bytes, true);
   }
@@ -188,10 +191,11 @@ export class SmallInput extends EventEmitter {
     this.on('data', (chunk: string) => {
       target.write(chunk);
     });
-    if (options.end !== false)
+    if (options.end !== false) {
       this.on('end', () => {
         target.end();
       });
+    }
     target.emit('pipe', this);
     return target;
   }
@@ -227,10 +231,11 @@ export class SmallInput extends EventEmitter {
     while (!this.readableEnded) {
       const chunk = this.read();
       if (chunk !== null) yield chunk;
-      else
+      else {
         await new Promise<void>((resolve) => {
           wake = resolve;
         });
+      }
     }
   }
 
@@ -255,8 +260,9 @@ export class SmallInput extends EventEmitter {
       const text = this.textDecoder?.(chunk, true) ?? '';
       for (const reader of this.readers) reader(text);
     }
-    if (this.listenerCount('data') > 0)
+    if (this.listenerCount('data') > 0) {
       this.emit('data', this.decoder === null ? copyOf(chunk) : this.decoder(chunk, true));
+    }
   }
 
   private finish(): void {

@@ -24,10 +24,11 @@ export class StandardOutput extends EventEmitter {
   write(chunk: string | Uint8Array, encoding?: string | Done, done?: Done): boolean {
     host.print(this.fd, typeof chunk === 'string' ? encoded(chunk, encoding) : checked(chunk));
     const callback = typeof encoding === 'function' ? encoding : done;
-    if (callback !== undefined)
+    if (callback !== undefined) {
       addTick(() => {
         callback(null);
       });
+    }
     return true;
   }
 
