@@ -9,7 +9,9 @@ export function keysOf(table: object): string[] {
 /** `Object.entries`, with the type of the keys. */
 export function entriesOf<Table extends object>(table: Table): [keyof Table & string, Table[keyof Table]][];
 export function entriesOf(table: object): [string, unknown][] {
-  return Object.entries(table);
+  // The linter takes the return type of the overload, which does not accept `any`.
+  const entries: [string, unknown][] = Object.entries(table);
+  return entries;
 }
 
 /** Returns an object with the same keys in the same order, and with the results of `map` as values. */

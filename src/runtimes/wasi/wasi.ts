@@ -90,8 +90,9 @@ export class Wasi {
     let total = 0;
     for (let i = 0; i < count; i++) {
       const [address, length] = [memory.getUint32(buffers + 8 * i, true), memory.getUint32(buffers + 8 * i + 4, true)];
-      if (this.printed.length < KEPT_CHARACTERS)
+      if (this.printed.length < KEPT_CHARACTERS) {
         this.printed += decoder.decode(new Uint8Array(memory.buffer, address, length));
+      }
       total += length;
     }
     memory.setUint32(written, total, true);

@@ -24,8 +24,9 @@ export class WasmInstance {
     this.system = new Wasi(seed, () => new DataView(this.memory.buffer));
     const { exports } = new WebAssembly.Instance(module, { [WASI]: this.system.functions(imports) });
     const { memory, _initialize: initialize } = exports;
-    if ('_start' in exports)
+    if ('_start' in exports) {
       throw new LoadFailure('it is a program and no library; build it with -mexec-model=reactor');
+    }
     if (!(memory instanceof WebAssembly.Memory)) throw new LoadFailure('it does not export its memory');
     this.memory = memory;
     this.callLibrary = exported(exports, 'whitewater_call');

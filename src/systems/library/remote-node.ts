@@ -29,6 +29,7 @@ export function remoteNode<Body>(transport: Transport, hasTicks: boolean): Libra
 
 /** Carries out an effect with the values of its fields. */
 export function callHost(host: LibraryHost<never>, effect: MethodEffect, values: readonly unknown[]): void {
+  // eslint-disable-next-line @typescript-eslint/unbound-method -- the host is passed as `this`
   Reflect.apply(host[effect], host, values);
 }
 

@@ -21,7 +21,7 @@ import {
 const library = (options: ModuleOptions) => new WasmLibrary(compiled(wasmModule(options)));
 
 /** Sends an event to a node, and returns the term that it answers. */
-function tell(to: WasmLibrary, event: number, node: number, { nowUs = 0, seed = 0, body = 0 } = {}): number {
+function send(to: WasmLibrary, event: number, node: number, { nowUs = 0, seed = 0, body = 0 } = {}): number {
   const request = new RequestWriter();
   request.begin(event, node);
   if (event !== EVENT.stop) request.u64(nowUs);
@@ -43,22 +43,22 @@ test('nodes that run together share a memory, and the next run gets a new one', 
     [1, 2],
     [2, 1],
   ] as const) {
-    for (const node of [one, other]) expect(tell(counting, EVENT.start, node)).toBe(0);
-    expect([one, other, one].map((node) => tell(counting, EVENT.tick, node))).toEqual([1, 2, 3]);
-    for (const node of [one, other]) tell(counting, EVENT.stop, node);
+    for (const node of [one, other]) expect(send(counting, EVENT.start, node)).toBe(0);
+    expect([one, other, one].map((node) => send(counting, EVENT.tick, node))).toEqual([1, 2, 3]);
+    for (const node of [one, other]) send(counting, EVENT.stop, node);
   }
 });
 
 test('a module sees the same numbers of nodes in each run', () => {
   const numbered = library({ onTick: store(STATUS, load(1025)) });
-  tell(numbered, EVENT.start, 7);
-  expect(tell(numbered, EVENT.tick, 7)).toBe(1);
+  send(numbered, EVENT.start, 7);
+  expect(send(numbered, EVENT.tick, 7)).toBe(1);
 });
 
 test('a long message fits into the memory of the module', () => {
   const waiting = library({});
-  tell(waiting, EVENT.start, 1);
-  expect(tell(waiting, EVENT.receive, 1, { body: 20_000 })).toBe(0);
+  send(waiting, EVENT.start, 1);
+  expect(send(waiting, EVENT.receive, 1, { body: 20_000 })).toBe(0);
 });
 
 test('the clock of WASI is that of the node', () => {
@@ -66,8 +66,8 @@ test('the clock of WASI is that of the node', () => {
     imports: [['wasi_snapshot_preview1', 'clock_time_get', 'clock']],
     onTick: [...i32(0), ...i64(0), ...i32(STATUS), ...call(0), ...DROP],
   });
-  tell(clock, EVENT.start, 1);
-  expect(tell(clock, EVENT.tick, 1, { nowUs: 1_500_000 })).toBe(1_500_000_000);
+  send(clock, EVENT.start, 1);
+  expect(send(clock, EVENT.tick, 1, { nowUs: 1_500_000 })).toBe(1_500_000_000);
 });
 
 test('the random numbers of WASI depend only on the seed', () => {
@@ -76,9 +76,9 @@ test('the random numbers of WASI depend only on the seed', () => {
     onTick: [...i32(STATUS), ...i32(4), ...call(0), ...DROP],
   });
   const [one, other, again] = [1, 2, 1].map((seed) => {
-    tell(random, EVENT.start, 1, { seed });
-    const drawn = tell(random, EVENT.tick, 1);
-    tell(random, EVENT.stop, 1);
+    send(random, EVENT.start, 1, { seed });
+    const drawn = send(random, EVENT.tick, 1);
+    send(random, EVENT.stop, 1);
     return drawn;
   });
   expect(one).toBe(again);
@@ -91,10 +91,10 @@ test('a module that stops reports what it has printed, and the next run gets a n
     onTick: [...i32(2), ...i32(TEXT), ...i32(1), ...i32(TEXT + 4), ...call(0), ...DROP, ...UNREACHABLE],
   });
   const { life } = failing;
-  tell(failing, EVENT.start, 1);
-  expect(() => tell(failing, EVENT.tick, 1)).toThrow(
+  send(failing, EVENT.start, 1);
+  expect(() => send(failing, EVENT.tick, 1)).toThrow(
     new LibraryFailure('its code stopped (unreachable): out of ideas'),
   );
   expect(failing.life).toBe(life + 1);
-  expect(tell(failing, EVENT.start, 1)).toBe(0);
+  expect(send(failing, EVENT.start, 1)).toBe(0);
 });

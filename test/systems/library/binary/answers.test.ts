@@ -59,9 +59,10 @@ test.each(entriesOf(RECORDS))('the record %s has the fields of the table', (type
 test('a description has the fields of the table', () => {
   const common = { name: 'some-raft', shortestElectionTimeoutUs: 5, leaderWithinTimeouts: 6 };
   const own = { version: 2, features: 1 + 16, fixedPreVote: 'n'.charCodeAt(0), fixedCheckQuorum: 0, hasTicks: true };
-  const { start: _, ...description } = foreignDefinition({
-    life: 1,
-    call: () => written(DESCRIPTION, { ...common, ...own }),
+  const definition = foreignDefinition({ life: 1, call: () => written(DESCRIPTION, { ...common, ...own }) });
+  expect({ ...definition, start: undefined }).toEqual({
+    ...common,
+    features: ['reads', 'snapshots'],
+    fixed: { preVote: false },
   });
-  expect(description).toEqual({ ...common, features: ['reads', 'snapshots'], fixed: { preVote: false } });
 });
