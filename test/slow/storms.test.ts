@@ -2,9 +2,9 @@
 // of them.
 
 import { expect, test } from 'vitest';
-import { rules } from '../../../../src/systems/raft/node/rules.ts';
-import { fullStorm } from '../../../support/full-storm.ts';
-import { storm } from '../../../support/storm.ts';
+import { rules } from '../../src/systems/raft/node/rules.ts';
+import { fullStorm } from '../support/full-storm.ts';
+import { storm } from '../support/storm.ts';
 
 const seeds = Array.from({ length: 400 }, (_, i) => i + 101);
 
