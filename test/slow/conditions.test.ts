@@ -1,0 +1,3 @@
+import { testConditions } from '../systems/raft/mutants/conditions.ts';
+
+testConditions(500);
