@@ -40,8 +40,9 @@ export function watchFor(page: Page): { readonly complaints: readonly string[] }
     void dialog.dismiss();
   });
   page.on('request', (request) => {
-    if (!request.url().startsWith('file:') && !request.url().startsWith('blob:'))
+    if (!request.url().startsWith('file:') && !request.url().startsWith('blob:')) {
       complaints.push(`request: ${request.url()}`);
+    }
   });
   return { complaints };
 }

@@ -20,7 +20,8 @@ export function savedRun(name: string): ViolatingRun {
   if (!parsed.ok) throw new Error(`${savedPath(name)} is not a case: ${JSON.stringify(parsed.problems)}`);
   const { expect: expected, ...testCase } = parsed.testCase;
   const found = findTarget(testCase, raftSystem);
-  if (found === null || found.violation.signature !== expected?.signature)
+  if (found === null || found.violation.signature !== expected?.signature) {
     throw new Error(`${savedPath(name)} does not show its violation. Replace it with a case that a campaign saves.`);
+  }
   return found;
 }
