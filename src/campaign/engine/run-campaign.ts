@@ -23,8 +23,8 @@ export type { CampaignHooks, CampaignOptions, DefiningOptions } from './options.
  * Violations do not reject the promise; the summary lists them. Neither does a problem that stops a running campaign,
  * such as a full disk; the summary then has an `error`.
  *
- * @throws WhitewaterError if the campaign can't start, for example because an option is invalid, the system can't be loaded
- * or the store can't be opened. Also throws what `onEvent` and `onViolation` throw.
+ * @throws WhitewaterError if the campaign can't start, for example because an option is invalid, the system can't be
+ * loaded or the store can't be opened. Also throws what `onEvent` and `onViolation` throw.
  */
 export async function runCampaign(options: CampaignOptions = {}): Promise<CampaignSummary> {
   checkOptions(options);
