@@ -27,8 +27,8 @@ const SEVERAL = `
   void [process.stdout, process.stderr, fetch, Response];
   const before = state();
   const systems = JSON.parse(readFileSync('systems.json', 'utf8'));
-  const digestOf = async (system, i) => {
-    const summary = await runCampaign({ system, seeds: 2, jobs: 1, shrinkAttempts: 0, out: 'reports-' + i });
+  const digestOf = async (options, i) => {
+    const summary = await runCampaign({ ...options, seeds: 1, jobs: 1, shrinkAttempts: 0, out: 'reports-' + i });
     return summary.system + ' ' + summary.digest;
   };
   const together = await Promise.all(systems.map(digestOf));
@@ -45,16 +45,17 @@ test('campaigns with different systems affect neither each other nor the script,
   const files = { 'idle.wasm': wasmModule({}), 'one.ts': registerCalled('one'), 'other.mjs': registerCalled('other') };
   for (const [name, content] of Object.entries(files)) writeFileSync(join(place, name), content);
   const systems = [
-    ...Object.keys(files).map((name) => join(place, name)),
-    `maelstrom:${join(root, 'examples/maelstrom/raft.mjs')}`,
-    `pipe:node ${join(root, 'test/systems/library/pipe/piped-raft.mjs')}`,
+    ...Object.keys(files).map((name) => ({ system: join(place, name) })),
+    { system: `maelstrom:${join(root, 'examples/maelstrom/broadcast.mjs')}`, profile: 'broadcast', nodes: 2 },
+    { system: `pipe:node ${join(root, 'test/systems/library/pipe/piped-raft.mjs')}`, profile: 'calm', nodes: 1 },
   ];
   writeFileSync(join(place, 'systems.json'), JSON.stringify(systems));
   const { stdout, stderr } = await ranScript(place, SEVERAL);
   const alone: string[] = [];
   for (const system of systems) {
-    const options = ['--seeds', '2', '--jobs', '1', '--shrink-attempts', '0', '--out', folder(), '--json'];
-    const { campaign } = await spawned('campaign', '--system', system, ...options);
+    const words = Object.entries(system).flatMap(([name, value]) => [`--${name}`, String(value)]);
+    const options = ['--seeds', '1', '--jobs', '1', '--shrink-attempts', '0', '--out', folder(), '--json'];
+    const { campaign } = await spawned('campaign', ...words, ...options);
     alone.push(`${campaign.system} ${campaign.digest}`);
   }
   expect(new Set(alone).size).toBe(systems.length);

@@ -1,4 +1,4 @@
-// `runCampaign`: its results, events, signal and errors. process.long.test.ts has the tests of what it does to a process.
+// `runCampaign`: its results, events, signal and errors. process.long.test.ts tests what it does to a process.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
