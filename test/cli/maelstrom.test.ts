@@ -12,7 +12,8 @@ const ECHO = `
   createInterface({ input: process.stdin }).on('line', (line) => {
     const { src, body } = JSON.parse(line);
     if (body.type === 'init') id = body.node_id;
-    console.log(JSON.stringify({ src: id, dest: src, body: { ...body, type: body.type + '_ok', in_reply_to: body.msg_id } }));
+    const answer = { ...body, type: body.type + '_ok', in_reply_to: body.msg_id };
+    console.log(JSON.stringify({ src: id, dest: src, body: answer }));
   });`;
 
 const quick = (): readonly string[] => ['--seeds', '2', '--jobs', '1', '--out', folder()];
@@ -131,7 +132,8 @@ describe('options have the names and the meaning of Maelstrom', () => {
   ])('each of %s is checked', async (levels, expected) => {
     const file = written({
       'alone.cjs': programWith(`const store = new Map();
-      on.txn = ({ txn }) => ({ txn: txn.map(([f, k, v]) => [f, k, (f === 'w' ? store.set(k, v) : store).get(k) ?? null]) });`),
+      const step = ([f, k, v]) => [f, k, (f === 'w' ? store.set(k, v) : store).get(k) ?? null];
+      on.txn = ({ txn }) => ({ txn: txn.map(step) });`),
     });
     const { code } = await whitewater(
       'maelstrom',

@@ -145,7 +145,8 @@ describe.runIf(process.platform === 'linux' && process.getuid?.() === 0)('a user
   /** The plans that this user sees in a store, or the error. */
   function seen(path: string): string {
     const script = `const { Database } = await import(process.argv[1]);
-      process.stdout.write(String(new Database(process.argv[2], 'read').prepare('SELECT count(*) AS plans FROM corpus').get().plans));`;
+      const database = new Database(process.argv[2], 'read');
+      process.stdout.write(String(database.prepare('SELECT count(*) AS plans FROM corpus').get().plans));`;
     const { stdout, stderr } = spawnSync(
       process.execPath,
       ['--input-type=module', '-e', script, join(root, 'dist/campaign/store/database.js'), path],

@@ -5,10 +5,13 @@ import Module from 'node:module';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { folder } from '../../support/folder.ts';
 import { caseNames, firstFound, spawned, whitewater } from '../../cli/program.ts';
+import { joinedPattern } from '../../support/joined-pattern.ts';
 
 const loader = Module as unknown as { _load: (name: string, ...more: readonly unknown[]) => unknown };
-const MISSING =
-  /the package @photostructure\/sqlite is not installed; to install it: npm install @photostructure\/sqlite@([\d.]+)\n$/;
+const MISSING = joinedPattern(
+  /the package @photostructure\/sqlite is not installed; to /,
+  /install it: npm install @photostructure\/sqlite@([\d.]+)\n$/,
+);
 
 describe('without the module', () => {
   const { _load: load } = loader;
@@ -74,7 +77,10 @@ test('without a binary for this machine a campaign runs, saves its cases, and sa
   const ended = await campaign;
   expect(ended.code).toBe(1);
   expect(ended.stderr).toMatch(
-    /^whitewater: --resume, list, .* will not know this campaign, because the package \S+ has no binary for this machine \(No native build.*--directory node_modules\/@photostructure\/sqlite\n$/,
+    joinedPattern(
+      /^whitewater: --resume, list, .* will not know this campaign, because the package \S+ has no /,
+      /binary for this machine \(No native build.*--directory node_modules\/@photostructure\/sqlite\n$/,
+    ),
   );
   expect(caseNames(out)).toHaveLength(ended.campaign.violations.length);
   expect(

@@ -7,6 +7,7 @@ import { describe, expect, test } from 'vitest';
 import type { Case } from '../../../src/run/cases/case-type.ts';
 import { failingSeed, RARE_SIGNATURE } from '../../support/failing-cases.ts';
 import { caseNames, ended, firstFound, folder, printed, start, timeless, whitewater } from '../program.ts';
+import { joinedPattern } from '../../support/joined-pattern.ts';
 
 const BROKEN = ['campaign', '--break', 'commit-prior-term', '--json'];
 const OTHER = 'configuration/no-entry-of-this-term-committed[append]';
@@ -146,7 +147,10 @@ describe('a campaign that finds something', () => {
       folder(),
     );
     expect(stdout).toMatch(
-      /shrunk from seed \d+: \d+ faults, \d+ operations and \d+ decisions on \d+ nodes, \d+ events\n {4}\S+\.shrunk\.json\n/,
+      joinedPattern(
+        /shrunk from seed \d+: \d+ faults, \d+ operations and \d+ /,
+        /decisions on \d+ nodes, \d+ events\n {4}\S+\.shrunk\.json\n/,
+      ),
     );
     const commands = stdout
       .split('\n')

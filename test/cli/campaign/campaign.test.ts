@@ -25,7 +25,7 @@ describe('campaign', () => {
     expect(Object.keys(campaign.sometimes).length).toBeGreaterThanOrEqual(12);
   });
 
-  test('--stop-on-first ends at the lowest failing seed, and saves it as a case whose replay is the same run', async () => {
+  test('--stop-on-first ends at the lowest failing seed, and saves a case that replays its run', async () => {
     const out = folder();
     const args = ['campaign', '--break', 'commit-prior-term', '--json', '--shrink-attempts', '0', '--out', out];
     const first = await whitewater(...args, '--seeds', '1000', '--stop-on-first');

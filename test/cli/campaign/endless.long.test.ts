@@ -9,6 +9,7 @@ import { folder } from '../../support/folder.ts';
 import { killed } from '../../support/killing.ts';
 import { recorder } from '../../support/on-violation.ts';
 import { type Ended, ended, start, whitewater } from '../program.ts';
+import { joinedPattern } from '../../support/joined-pattern.ts';
 
 const endless = ['campaign', '--forever', '--break', 'commit-prior-term', '--shrink-attempts', '20'];
 
@@ -27,14 +28,17 @@ async function runRounds(count: number, out: string, ...args: readonly string[])
   return whole;
 }
 
-test('the profiles take turns, a new violation is reported once, and the campaign continues where it stopped', async () => {
+test('the profiles take turns, a new violation is reported once, and a restart continues the campaign', async () => {
   const out = folder();
   const { command, told } = recorder();
   const args = [...endless, '--seeds', '4', '--on-violation', command];
-  const first = await runRounds(2, out, ...args);
+  const first = await runRounds(3, out, ...args);
   expect(first.code).toBe(130);
   expect(first.stdout).toMatch(
-    /^campaign 1, default: 1 seed \(0 to 0\): NEW VIOLATION; ran [^]*\ncampaign 2, attacks: \d seeds? \(0 to \d\): [^]*\ncampaign 3, calm: 4 seeds \(0 to 3\): /m,
+    joinedPattern(
+      /^campaign 1, default: 1 seed \(0 to 0\): NEW VIOLATION; ran [^]*\ncampaign 2, /,
+      /attacks: \d seeds? \(0 to \d\): [^]*\ncampaign 3, calm: 4 seeds \(0 to 3\): /m,
+    ),
   );
   const names = consensusProfiles.filter(({ beyondModel }) => beyondModel !== true).map(({ name }) => name);
   await runRounds(names.length + 1, out, ...args);

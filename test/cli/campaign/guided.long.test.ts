@@ -4,6 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import { caseNames, firstFound, folder, printed, timeless, whitewater } from '../program.ts';
 import { useSteppingClock } from '../../support/clock.ts';
+import { joinedPattern } from '../../support/joined-pattern.ts';
 
 const register = ['--system', 'dist/systems/register/system.js'];
 const guided = ['campaign', '--guided', '--json'];
@@ -147,7 +148,10 @@ describe('what a plain campaign covered', () => {
     expect(coverage?.estimate?.chanceOfNew).toBeLessThan(0.5);
     const { stdout } = await whitewater('campaign', ...register, '--seeds', '300');
     expect(stdout).toMatch(
-      /^Different situations of the cluster: \d+\nnew ones in each tenth of the seeds:( \d+){10}\nThe last tenth of the seeds found \d+ new ones?; the next seed/m,
+      joinedPattern(
+        /^Different situations of the cluster: \d+\nnew ones in each tenth of the /,
+        /seeds:( \d+){10}\nThe last tenth of the seeds found \d+ new ones?; the next seed/m,
+      ),
     );
   });
 

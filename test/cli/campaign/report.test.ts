@@ -86,7 +86,7 @@ describe('report', () => {
     expect(existsSync(join(path, 'index.html'))).toBe(false);
   });
 
-  test('refuses a record of a later version, a damaged record, an empty folder, a file and a missing folder', async () => {
+  test('refuses a newer record, a damaged record, an empty folder, a file and a missing folder', async () => {
     const [newer, damaged, empty] = [await copyOf(), await copyOf(), folder()];
     writeFileSync(join(newer, 'campaign.json'), JSON.stringify({ ...recordIn(newer), formatVersion: 9 }));
     writeFileSync(

@@ -10,6 +10,7 @@ import { registerSystem } from '../../../src/systems/register/system.ts';
 import { failingSeeds } from '../../support/failing-cases.ts';
 import { folder } from '../../support/folder.ts';
 import { caseNames, type Ended, timeless, whitewater } from '../program.ts';
+import { joinedPattern } from '../../support/joined-pattern.ts';
 
 const failing = failingSeeds({ mutant: 'ack-before-sync', system: registerSystem }, 40);
 /** A failing seed that is followed by 30 others. */
@@ -90,7 +91,10 @@ describe('a campaign in three shards', () => {
     const worse = await whitewater('compare', second, whole);
     expect(worse.code).toBe(1);
     expect(worse.stdout).toMatch(
-      /^1 NEW\nbefore {2}campaign 1 in \S+: 10 seeds of register broken by ack-before-sync, default, shard 2\/3, version/,
+      joinedPattern(
+        /^1 NEW\nbefore {2}campaign 1 in \S+: 10 seeds of register /,
+        /broken by ack-before-sync, default, shard 2\/3, version/,
+      ),
     );
     expect(worse.stdout).toMatch(
       /\nNew\nbefore +after +class +signature\n0 in 10 +1 in 30 +outcome +[^\n]*\n {2}replay: node \S+ replay \S+/,

@@ -54,7 +54,7 @@ async function listed(out: string): Promise<readonly ListedCampaign[]> {
   return JSON.parse((await whitewater('list', '--json', '--out', out)).stdout) as readonly ListedCampaign[];
 }
 
-test('a campaign that was killed is listed as unfinished, and continues to the result of one that was not', async () => {
+test('a killed campaign is listed as unfinished, and continues to the result of an undisturbed one', async () => {
   const out = folder();
   const args = [
     'campaign',

@@ -4,6 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { folder, whitewater } from '../program.ts';
+import { joinedPattern } from '../../support/joined-pattern.ts';
 
 const TIMING = [
   'experiment',
@@ -43,7 +44,10 @@ describe('experiment', () => {
     expect(stdout).toMatch(/\nyour setting +50 +150-300 /);
     expect(stdout).toMatch(/\nRound trip 2 ms: the setting /);
     expect(lines.pop()).toMatch(
-      /trials in [\d.]+ s; to repeat it: node \S+ experiment timing --heartbeat 50 --election 150-300 --rtt 2 --nodes 3 --seeds 1$/,
+      joinedPattern(
+        /trials in [\d.]+ s; to repeat it: node \S+ experiment timing /,
+        /--heartbeat 50 --election 150-300 --rtt 2 --nodes 3 --seeds 1$/,
+      ),
     );
     const written = lines.filter((line) => line.startsWith('written: '));
     expect(written).toHaveLength(5);

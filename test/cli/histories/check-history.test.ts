@@ -4,6 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { folder, spawned, whitewater } from '../program.ts';
+import { joinedPattern } from '../../support/joined-pattern.ts';
 
 const WRITE = '{"process":0,"type":"invoke","operation":"write","key":"a","value":1}';
 const WRITTEN = '{"process":0,"type":"ok","operation":"write"}';
@@ -219,12 +220,18 @@ describe('what is no history is refused: exit 2, one message, nothing on standar
     [
       'an operation of no model',
       () => [saved('h.edn', '{:process 0 :type :invoke :f :frobnicate :value 1}')],
-      /h\.edn: line 1: no built-in model has this operation; add --model FILE\.js with a model of your own; found frobnicate/,
+      joinedPattern(
+        /h\.edn: line 1: no built-in model has this operation; add /,
+        /--model FILE\.js with a model of your own; found frobnicate/,
+      ),
     ],
     [
       'a file of no known format',
       () => [saved('h.txt', '', 'process,type')],
-      /h\.txt: line 2: no operation found; a line with one looks like 0 :invoke :read nil; found process,type\n.*add --format json, jepsen-log, edn, edn-lines/,
+      joinedPattern(
+        /h\.txt: line 2: no operation found; a line with one looks like 0 :invoke /,
+        /:read nil; found process,type\n.*add --format json, jepsen-log, edn, edn-lines/,
+      ),
     ],
     [
       'a log without any operation',
@@ -274,7 +281,10 @@ describe('what is no history is refused: exit 2, one message, nothing on standar
     [
       'an initial value that is no JSON',
       () => [good(), '--initial', 'zero'],
-      /--initial must be a JSON string, number, true, false or null, such as 0 or '""', an object of them .*, or any; found zero/,
+      joinedPattern(
+        /--initial must be a JSON string, number, true, false or null, /,
+        /such as 0 or '""', an object of them .*, or any; found zero/,
+      ),
     ],
     [
       'an initial value that is no scalar',

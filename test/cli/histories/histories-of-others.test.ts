@@ -5,6 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { ended, folder, startWith, whitewater } from '../program.ts';
+import { joinedPattern } from '../../support/joined-pattern.ts';
 
 /** Writes a file and judges it. */
 async function judged(
@@ -258,7 +259,10 @@ test('a history that does not fit into memory is refused, and the next one is ju
   );
   expect(code).toBe(4);
   expect(stderr).toMatch(
-    /large\.jsonl: the history does not fit into \d+ MB of memory; allow more with NODE_OPTIONS=--max-old-space-size=\d+/,
+    joinedPattern(
+      /large\.jsonl: the history does not fit into \d+ MB of /,
+      /memory; allow more with NODE_OPTIONS=--max-old-space-size=\d+/,
+    ),
   );
   expect(stdout).toMatch(/^OK .*small\.jsonl: 1 operation,/);
 });

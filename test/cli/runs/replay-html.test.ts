@@ -22,7 +22,7 @@ describe('replay --html', () => {
     expect(markup).toContain("default-src 'none'");
   });
 
-  test('overwrites a file only with --force; --json names the page and has the verdict and exit code of the run', async () => {
+  test('overwrites a file only with --force; --json has the page, the verdict and the exit code', async () => {
     const file = join(folder(), 'run.html');
     writeFileSync(file, 'mine');
     const run = [

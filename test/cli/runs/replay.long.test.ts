@@ -7,6 +7,7 @@ import { savedText as text } from '../../support/saved-case.ts';
 import { failingSeed } from '../../support/failing-cases.ts';
 import { raftSeed } from '../../support/recorded.ts';
 import { folder, printed, whitewater } from '../program.ts';
+import { joinedPattern } from '../../support/joined-pattern.ts';
 
 function saved(): string {
   const file = join(folder(), 'case.json');
@@ -47,10 +48,10 @@ describe('replay', () => {
     );
     const { code, stdout } = await whitewater('replay', '--profile', 'reads', '--seed', seed, '--history', file);
     expect(code).toBe(0);
-    const told =
-      /The history of the clients is in \S+seen\.jsonl: (\d+) operations \(without (\d+) stale reads, which need not be linearizable\)\./.exec(
-        words(stdout),
-      );
+    const told = joinedPattern(
+      /The history of the clients is in \S+seen\.jsonl: (\d+) operations /,
+      /\(without (\d+) stale reads, which need not be linearizable\)\./,
+    ).exec(words(stdout));
     const [operations, staleReads] = [Number(told?.[1]), Number(told?.[2])];
     expect(operations).toBeGreaterThan(10);
     expect(staleReads).toBeGreaterThan(0);
@@ -93,7 +94,7 @@ describe('replay', () => {
     });
   });
 
-  test('--history where no file can be written says so: exit 4; over the case itself it is refused: exit 2', async () => {
+  test('--history exits with 4 if no file can be written, and with 2 if its file is the case', async () => {
     const path = folder();
     expect(await whitewater('replay', '--seed', '1', '--history', path)).toMatchObject({ code: 4, stdout: '' });
     expect((await whitewater('replay', '--seed', '1', '--history', '/proc/none/h')).stderr).toMatch(

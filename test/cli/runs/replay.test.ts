@@ -7,6 +7,7 @@ import { printable } from '../../../src/base/printable.ts';
 import { edited } from '../../support/edited.ts';
 import { savedSignature as signature, savedText as text } from '../../support/saved-case.ts';
 import { folder, whitewater } from '../program.ts';
+import { joinedPattern } from '../../support/joined-pattern.ts';
 
 function saved(changes: Readonly<Record<string, unknown>> = {}): string {
   const json = edited(text, changes);
@@ -109,7 +110,10 @@ describe('replay', () => {
     const bad = await whitewater('replay', corpus);
     expect(bad.code).toBe(1);
     expect(bad.stdout).toMatch(
-      /DIFFERS +\S*c-gone\.json[^]*3 cases, 1 with an unexpected result\n +node dist\/cli\/main\.js replay \S*c-gone\.json/,
+      joinedPattern(
+        /DIFFERS +\S*c-gone\.json[^]*3 cases, 1 with an unexpected /,
+        /result\n +node dist\/cli\/main\.js replay \S*c-gone\.json/,
+      ),
     );
   });
 });
@@ -184,7 +188,10 @@ describe('what is no case is refused: exit 2, one message, nothing on standard o
     [
       'a system of the user’s own',
       () => saved({ 'plan.system': 'counter' }),
-      /plan\.system names an unknown system.*found "counter"\n.*add --system with a file \(FILE\.js, FILE\.so\) or a program/,
+      joinedPattern(
+        /plan\.system names an unknown system.*found "counter"\n.*add /,
+        /--system with a file \(FILE\.js, FILE\.so\) or a program/,
+      ),
     ],
     [
       'an unknown mutant',
