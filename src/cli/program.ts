@@ -70,12 +70,13 @@ interface Call {
 function callOf(argv: readonly string[]): Call {
   const [first = '', second = ''] = argv;
   const entry = COMMANDS.get(first);
-  if (entry === undefined)
+  if (entry === undefined) {
     return {
       words: [DEFAULT_COMMAND],
       entry: present(COMMANDS.get(DEFAULT_COMMAND), 'the default command'),
       rest: argv,
     };
+  }
   const action = entry.actions?.get(second);
   return action === undefined
     ? { words: [first], entry, rest: argv.slice(1) }
@@ -180,11 +181,12 @@ function refuseUnknownCommand(argv: readonly string[]): void {
       `there is no command ${printable(first)}; ${suggestion(first, [...COMMANDS.keys(), COMPLETION])}\n${seeHelp([])}`,
     );
   }
-  if (entry.actions === undefined || second === undefined || second.startsWith('-') || entry.actions.has(second))
+  if (entry.actions === undefined || second === undefined || second.startsWith('-') || entry.actions.has(second)) {
     return;
+  }
   throw usageError(
     `${first} has no action ${printable(second)}; ${suggestion(second, [...entry.actions.keys()])}\n` +
-      `${seeHelp([first])}`,
+      seeHelp([first]),
   );
 }
 

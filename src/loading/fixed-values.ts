@@ -37,15 +37,17 @@ export function readValues(words: readonly string[] = [], size?: number): GivenV
   for (const each of words.flatMap(readWord)) {
     checkValue(each);
     const name = nameOf(each.path);
-    for (const other of values.keys())
+    for (const other of values.keys()) {
       if (`${other}.`.startsWith(`${name}.`) || name.startsWith(`${other}.`)) values.delete(other);
+    }
     values.set(name, each);
   }
   const nodes = values.get('nodes')?.value ?? size;
-  if (size !== undefined && nodes !== size)
+  if (size !== undefined && nodes !== size) {
     throw usageError(
       `--nodes ${size} and --set nodes=${printable(shortJson(nodes))} contradict each other; leave one out`,
     );
+  }
   values.delete('nodes');
   // Sorted, so that the order in which the values were given makes no difference.
   const order = ([name, { path }]: readonly [string, Given]): string => `${path[0] === 'settings' ? 0 : 1}${name}`;
@@ -90,10 +92,11 @@ function readFile(file: string): Json {
     throw usageError(`--set ${printable(file)}: ${problem} (${printable(reasonOf(error))})`);
   }
   if (typeof value === 'object' && value !== null && !Array.isArray(value)) {
-    if ('formatVersion' in value)
+    if ('formatVersion' in value) {
       throw usageError(
         `--set ${printable(file)}: this file is a case; replay runs it, and --set takes single settings`,
       );
+    }
     return value;
   }
   throw usageError(

@@ -14,12 +14,14 @@ export async function loadProgram(file: string): Promise<MaelstromProgram> {
     const program = await loadScript(file, bytes.toString('latin1', 0, bytes.indexOf('\n')));
     if (program !== null) return { program, isRepeatable: true };
   }
-  if (file.endsWith('.wasm') || bytes.toString('latin1', 0, 4) === '\0asm')
+  if (file.endsWith('.wasm') || bytes.toString('latin1', 0, 4) === '\0asm') {
     return { program: loadGoProgram(bytes), isRepeatable: true };
-  if (/\.(go|c|cc|cpp|rs|java|clj)$/.test(file))
+  }
+  if (/\.(go|c|cc|cpp|rs|java|clj)$/.test(file)) {
     throw new ProgramLoadError(
       `this is source code; ${file.endsWith('.go') ? BUILD_GO : 'compile it, and give the program'}`,
     );
+  }
   const program = nativeProgram(file);
   checkTarget(bytes);
   return { program, isRepeatable: false };
@@ -47,8 +49,9 @@ const PROCESSOR_OFFSET = 18;
 function checkTarget(bytes: Buffer): void {
   const start = bytes.toString('hex', 0, 4);
   const target = TARGETS.find(([magic]) => start.startsWith(magic))?.[1];
-  if (target === undefined)
+  if (target === undefined) {
     throw new ProgramLoadError('a script must name its interpreter in the first line, such as #!/usr/bin/env python3');
+  }
   if (target === 'any') {
     checkInterpreter(bytes.toString('utf8', 0, 256).split('\n')[0] ?? '');
     return;

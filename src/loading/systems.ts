@@ -35,8 +35,9 @@ export function mayCrash({ type }: SystemSource): boolean {
 export function systemSource(given: string | undefined): SystemSource {
   if (given === undefined) return { type: 'name', name: systems()[0]?.name ?? '' };
   if (given.startsWith(PIPE)) return { type: 'pipe', file: given };
-  if (given.startsWith(MAELSTROM))
+  if (given.startsWith(MAELSTROM)) {
     return { type: 'maelstrom', file: `${MAELSTROM}${resolve(given.slice(MAELSTROM.length))}` };
+  }
   if (/\.(so|dylib|dll|wasm)$/.test(given)) return { type: 'library', file: resolve(given) };
   if (isScript(given)) return { type: 'file', file: resolve(given) };
   return { type: 'name', name: given };
@@ -72,8 +73,9 @@ export async function loadSystem(
 /** What to do with a path that can't be loaded because it is no module. Null: it may be a module with an error. */
 function howToUse(path: string): string | null {
   if (statSync(path).isDirectory()) return 'this is a folder; give the file in it, such as raft.js or libraft.so';
-  if (/\.(c|cc|cpp|go|rs|zig)$/.test(path))
+  if (/\.(c|cc|cpp|go|rs|zig)$/.test(path)) {
     return 'this is source code; build a shared library from it, and give that (see docs/guides/libraries-native.md)';
+  }
   if (extname(path) === '' || /\.[cm]?[jt]sx?$/.test(path)) return null;
   return `to test a program, use --system "${PIPE}${shown(path)}" (see docs/guides/libraries-pipe.md)`;
 }

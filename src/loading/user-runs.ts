@@ -69,7 +69,8 @@ function isTimeout(error: unknown): boolean {
 function located(error: unknown): unknown {
   const place = placeOf(error);
   // An error can be frozen. Its message then stays as it is.
-  if (error instanceof Error && place !== undefined)
+  if (error instanceof Error && place !== undefined) {
     Reflect.set(error, 'message', `${error.message} (at ${shown(place)})`);
+  }
   return error;
 }

@@ -46,8 +46,9 @@ export function jsonOf(text: string): Json {
 }
 
 function asJson(value: unknown): Json {
-  if (value === null || typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean')
+  if (value === null || typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') {
     return value;
+  }
   if (Array.isArray(value)) return value.map(asJson);
   return typeof value !== 'object'
     ? null

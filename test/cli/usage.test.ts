@@ -161,7 +161,8 @@ test('arguments are told apart from options in the help', async () => {
 test('the help names every command and every exit code', async () => {
   const { code, stdout } = await whitewater('--help');
   expect(code).toBe(0);
-  for (const command of ['campaign', 'replay', 'mutants', 'scenario', 'completion'])
+  for (const command of ['campaign', 'replay', 'mutants', 'scenario', 'completion']) {
     expect(stdout).toContain(`\n  ${command} `);
+  }
   expect(stdout).toMatch(/0 passed, 1 violation found[^]*130 interrupted/);
 });

@@ -73,14 +73,16 @@ const BY_FLAG: ReadonlyMap<string, string> = new Map([
 
 /** Throws if an option is unknown or has an invalid value, or if options contradict each other. */
 export function checkOptions(options: unknown): void {
-  if (typeof options !== 'object' || options === null || Array.isArray(options))
+  if (typeof options !== 'object' || options === null || Array.isArray(options)) {
     throw usageError(`runCampaign takes an object of options, such as { seeds: 100 }; found ${shownValue(options)}`);
+  }
   const given = new Map<string, unknown>(Object.entries(options).filter(([, value]) => value !== undefined));
   for (const [name, value] of given) checkOption(name, value);
   if (!given.has('resume')) return;
   const other = [...Object.keys(DEFINING), 'continue'].find((name) => (given.get(name) ?? false) !== false);
-  if (other !== undefined)
+  if (other !== undefined) {
     throw usageError(`runCampaign: resume uses the options that the campaign was started with; remove ${other}`);
+  }
 }
 
 function checkOption(name: string, value: unknown): void {
@@ -89,8 +91,9 @@ function checkOption(name: string, value: unknown): void {
     const hint = suggestion(BY_FLAG.get(name) ?? name, [...RULES.keys()]);
     throw usageError(`runCampaign has no option ${printable(name)}; ${hint}`);
   }
-  if (!rule.schema.safeParse(value).success)
+  if (!rule.schema.safeParse(value).success) {
     throw usageError(`runCampaign: ${name} must be ${rule.expected}; found ${shownValue(value)}`);
+  }
 }
 
 function shownValue(value: unknown): string {

@@ -54,15 +54,18 @@ function partOf({
 }: CampaignOptions): Pick<CampaignRequest, 'seeds' | 'from' | 'shard'> {
   if (shard === undefined) return { seeds, from, shard };
   const { index, of } = shard;
-  if (seeds === undefined)
+  if (seeds === undefined) {
     throw usageError(`--shard ${index}/${of} needs --seeds N: the number of seeds of all shards together`);
-  if (seconds !== undefined)
+  }
+  if (seconds !== undefined) {
     throw usageError(`--shard ${index}/${of}: a shard must run all of its seeds; remove --time`);
-  if (guided)
+  }
+  if (guided) {
     throw usageError(
       `--shard ${index}/${of}: a guided campaign learns from its own runs and cannot be split; ` +
         'remove --shard or --guided',
     );
+  }
   if (seeds < of) throw usageError(`--shard ${index}/${of}: ${seeds} seeds are too few for ${of} shards`);
   return { ...seedsOfShard({ from, seeds }, shard), shard: { ...shard, from, seeds } };
 }

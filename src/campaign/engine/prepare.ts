@@ -41,11 +41,12 @@ export async function subjectOf(request: CampaignRequest, scope: CodeScope): Pro
 
 /** Workers on other machines have only the built-in systems, and never execute code from a queue. */
 async function checkQueue(queue: string, source: SystemSource): Promise<void> {
-  if (source.type !== 'name')
+  if (source.type !== 'name') {
     throw usageError(
       `--queue: workers do not execute code that they receive, such as ${shown(source.file)}; ` +
         'run a --shard on each machine instead',
     );
+  }
   const { connect, libraries } = await import('../queue/redis.ts');
   (await connect(queue, await libraries())).disconnect();
 }
@@ -73,7 +74,7 @@ export async function newSubject(request: CampaignRequest, context: CampaignCont
     const names = checkersOff.map(({ name, missing }) => `${name} (${missing.join(', ')})`);
     context.note(
       `${printable(system.name)} does not describe everything that checkers need, so these are off: ` +
-        `${printable(names.join(', '))}`,
+        printable(names.join(', ')),
     );
   }
   if (system.isRepeatable === false) {

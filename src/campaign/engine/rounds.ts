@@ -52,11 +52,12 @@ export class Rounds {
             ...subject,
             profile: profileOf(system, row.profile),
           });
-    if (changed !== null)
+    if (changed !== null) {
       messages.note(
         `campaign ${this.last ?? ''}: ${changed}; ` +
           'so all seeds are run again, and violations that were found before count as new',
       );
+    }
     this.round = { series: this.series.name, generation: (row?.generation ?? 0) + (changed === null ? 0 : 1) };
     this.profiles =
       request.profile === undefined ? system.profiles.filter(({ beyondModel }) => beyondModel !== true) : [profile];

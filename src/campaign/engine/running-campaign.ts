@@ -9,7 +9,7 @@ import { GuidedSearch } from '../guidance/guided-search.ts';
 import { CampaignFold, type Finding, type SeedResult } from '../results/fold.ts';
 import type { CampaignWriter } from '../store/campaign-writer.ts';
 import type { StoredCampaign } from '../store/stored-campaign.ts';
-import { BatchSize } from '../workers/batch-size.ts';
+import type { BatchSize } from '../workers/batch-size.ts';
 import { type BatchTask, isEndless, type SeedPool, SEEDS } from '../workers/batch.ts';
 import type { CampaignContext } from './context.ts';
 import type { CampaignProgress } from './events.ts';
@@ -198,8 +198,9 @@ export class RunningCampaign {
       }
       this.stopped = results.some((result) => SEEDS.ends(task, result));
       const endless = results.find((result) => isEndless(result, task.spec.known));
-      if (endless !== undefined)
+      if (endless !== undefined) {
         this.context.warn(`the campaign ends with seed ${endless.seed}, because the code under test did not return`);
+      }
       this.seedsOver = this.stopped;
       if (this.search === null) this.commit();
     }
@@ -229,15 +230,17 @@ export class RunningCampaign {
    */
   private learn(result: SeedResult): void {
     this.writer?.note(result, this.fold, this.search !== null);
-    if (result.type === 'broken' && ++this.broken === MOST_BROKEN)
+    if (result.type === 'broken' && ++this.broken === MOST_BROKEN) {
       this.error ??= `the program failed on ${MOST_BROKEN} seeds, so the campaign stopped`;
+    }
     if (this.search === null) return;
     this.search.learn(result);
     const isUndecided = this.fold.undecided.at(-1)?.seed === result.seed;
-    if (isUndecided)
+    if (isUndecided) {
       this.attempt(() => {
         this.cases.save(result.seed, this.findings.caseOf(result.seed));
       });
+    }
   }
 
   private commit(): void {

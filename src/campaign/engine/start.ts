@@ -69,8 +69,9 @@ export async function prepareResumed(
   context: CampaignContext,
 ): Promise<PreparedInStore> {
   const { id, settings } = row;
-  if (settings.merged)
+  if (settings.merged) {
     throw usageError(`--resume ${id}: merge created this campaign from others, so there is nothing to continue`);
+  }
   const request = requestOf(settings, place);
   const subject = {
     ...(await subjectOf(request, context.scope)),

@@ -126,8 +126,9 @@ class QueuePool implements SeedPool {
         CONNECT_MS,
         this.lookAfter().then(() => true),
       )) === null
-    )
+    ) {
       throw new Error('it has stopped answering');
+    }
     this.timer = setInterval(() => {
       const problem = this.health.noteConnection(this.redis.status === 'ready');
       if (problem !== null) this.fail(problem);
@@ -168,11 +169,12 @@ class QueuePool implements SeedPool {
     this.answerAll();
     this.answers.disconnect();
     // Redis may be unavailable or refuse the commands. The remaining data then expires.
-    if (this.redis.status === 'ready')
+    if (this.redis.status === 'ready') {
       await within(
         FAREWELL_MS,
         this.leave().catch(() => undefined),
       );
+    }
     this.redis.disconnect();
   }
 

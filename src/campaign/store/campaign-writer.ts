@@ -81,8 +81,9 @@ export class CampaignWriter {
     this.write(() => {
       this.writeProgress(state, fold, stage);
       for (const row of this.outcomes) outcome.run(...row);
-      if (this.situations.length > 0)
+      if (this.situations.length > 0) {
         situations.run(id, fold.nextSeed - this.situations.length, packSituations(this.situations));
+      }
       this.writeFound(state);
       if (stage.corpus !== undefined) this.writeCorpus(stage.corpus);
     });
@@ -144,13 +145,16 @@ export class CampaignWriter {
     const { statements, id } = this;
     for (const [goal, count] of goals) statements.goal.run(id, goal, count);
     for (const { signature, checker, class: checkerClass, count, firstSeed, isSeen } of groups) {
-      if (this.counts.get(signature) !== count)
+      if (this.counts.get(signature) !== count) {
         statements.signature.run(id, signature, checker, checkerClass, count, firstSeed, isSeen ? 1 : 0);
+      }
     }
-    for (const finding of findings.slice(this.findings))
+    for (const finding of findings.slice(this.findings)) {
       statements.finding.run(id, finding.seed, JSON.stringify(finding));
-    for (const { seed, reason, broken } of undecided.slice(this.undecided))
+    }
+    for (const { seed, reason, broken } of undecided.slice(this.undecided)) {
       statements.undecided.run(id, seed, reason, broken ? 1 : 0);
+    }
   }
 
   private writeCorpus(corpus: readonly KeptPlan[]): void {
@@ -169,11 +173,12 @@ export class CampaignWriter {
     database.write(() => {
       const { changes } = this.statements.touch.run(new Date().toISOString(), id, writer);
       this.isLost = changes === 0;
-      if (this.isLost)
+      if (this.isLost) {
         throw failure(
           `${printable(shown(database.file))}: ` +
             `another process has continued or deleted campaign ${id}, so this one stops`,
         );
+      }
       body();
     });
   }

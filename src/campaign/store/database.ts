@@ -57,10 +57,11 @@ export class Database {
     this.commandLine = commandLine;
     this.file = join(folder, STORE_FILE);
     neededSqlite();
-    if (mode === 'create')
+    if (mode === 'create') {
       this.guard(() => {
         makeStore(this.file);
       });
+    }
     if (!existsSync(this.file)) {
       throw usageError(
         `${printable(folder)}: contains no campaigns (${STORE_FILE} does not exist); ` +

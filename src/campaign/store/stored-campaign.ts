@@ -172,8 +172,9 @@ function readSituations(database: Database, id: number, { coverage }: CampaignFo
       !unpackSituations(reader.parse(situationsSchema, row).runs, (states) => {
         coverage.add(states);
       })
-    )
+    ) {
       throw reader.unreadable([]);
+    }
   }
 }
 

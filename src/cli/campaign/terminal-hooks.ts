@@ -82,8 +82,9 @@ export function terminalHooks(
     });
     const problem = await runCommand(command, environmentOf(violation, summary, id), stop.signal);
     ignoreInterrupt();
-    if (problem !== null && !stop.signal.aborted)
+    if (problem !== null && !stop.signal.aborted) {
       output.warn(`--on-violation: the command failed for ${printable(violation.signature)}: ${problem}`);
+    }
   };
   return { signal: stop.signal, onEvent, onViolation };
 }

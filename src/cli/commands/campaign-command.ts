@@ -159,11 +159,13 @@ function checkTogether(args: CampaignArguments): void {
   const given = (names: readonly string[]): string | undefined =>
     Object.entries(args).find(([name, value]) => names.includes(name) && value !== undefined && value !== false)?.[0];
   const extra = given([...Object.keys(defining), 'continue', 'forever']);
-  if (args.resume !== undefined && extra !== undefined)
+  if (args.resume !== undefined && extra !== undefined) {
     throw usageError(`--resume uses the options that the campaign was started with; remove --${extra}`);
+  }
   const finite = given(['shard', 'continue', 'html', 'reporter']);
-  if (args.forever && finite !== undefined)
+  if (args.forever && finite !== undefined) {
     throw usageError(`--forever runs until Ctrl-C and resumes by itself; remove --${finite}`);
+  }
   if (!args.forever && args['daily-budget'] !== undefined) throw usageError('--daily-budget needs --forever');
 }
 

@@ -105,8 +105,9 @@ function initialOf(text: string): Initial {
   }
   if (isScalar(value)) return { type: 'value', value };
   const entries = typeof value === 'object' && !Array.isArray(value) ? Object.entries(value) : [];
-  if (entries.length > 0 && entries.every((entry): entry is [string, Value] => isScalar(entry[1])))
+  if (entries.length > 0 && entries.every((entry): entry is [string, Value] => isScalar(entry[1]))) {
     return { type: 'keys', values: new Map(entries) };
+  }
   throw usageError(
     `--initial must be a JSON string, number, true, false or null, such as 0 or '""', ` +
       `an object of them such as '{"x":0}', or any; found ${printable(text)}`,

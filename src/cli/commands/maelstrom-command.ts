@@ -137,8 +137,9 @@ export const maelstromCommand = defineCommand({
         'test a broadcast while the network is partitioned',
       ),
   run: async (args) => {
-    for (const [name, instead] of Object.entries(REPLACED))
+    for (const [name, instead] of Object.entries(REPLACED)) {
       if (name in args) outputOf(args).note(`--${name} has no effect: ${instead}`);
+    }
     const shortfall = rateNote(args);
     if (shortfall !== null) outputOf(args).note(shortfall);
     return campaignWith(
@@ -179,11 +180,13 @@ function wordsOf(args: Arguments): readonly string[] {
 function programOf(args: Arguments): string {
   const { program, bin } = args;
   const isTwice = bin !== undefined && program !== undefined && program !== 'test';
-  if (isTwice || args._.length > 1)
+  if (isTwice || args._.length > 1) {
     throw usageError('maelstrom starts each node without arguments. Write a script that adds them');
+  }
   const file = bin ?? program;
-  if (file === undefined)
+  if (file === undefined) {
     throw usageError('maelstrom needs the program of a node: node.js, node.wasm or an executable file');
+  }
   refuseMissing(file, file);
   return file;
 }

@@ -33,8 +33,9 @@ const NUMBER = /^\d+(\.\d+)?$/;
 export function decimal(option: string, min: number, max: number, unit: string): Parser<number> {
   return optional((text) => {
     const value = decimalOf(text, min, max);
-    if (value === null)
+    if (value === null) {
       throw usageError(`${option} must be a number of ${unit} from ${min} to ${max}; found ${JSON.stringify(text)}`);
+    }
     return value;
   });
 }
@@ -67,8 +68,9 @@ export function timeouts(option: string, max: number): Parser<readonly [number, 
           `found ${JSON.stringify(text)}`,
       );
     }
-    if (low > high)
+    if (low > high) {
       throw usageError(`${option} ${text}: the shortest timeout comes first; did you mean ${second}-${first}?`);
+    }
     return [low, high];
   });
 }

@@ -37,8 +37,9 @@ export async function checkHistory({ files, ...request }: CheckHistoryRequest, o
   const document = outcomes.map((outcome) =>
     outcome.type === 'judged' ? outcome.result : { file: outcome.file, verdict: 'refused', message: outcome.message },
   );
-  if (results.length > 0)
+  if (results.length > 0) {
     output.result(document, () => historyText(results, { verbose: !output.quiet, width: textWidth() }, output.paint));
+  }
   for (const outcome of outcomes) if (outcome.type === 'refused') output.warn(outcome.message);
   const codes = new Set(outcomes.map(exitCodeOf));
   return BY_SEVERITY.find((code) => codes.has(code)) ?? EXIT.passed;

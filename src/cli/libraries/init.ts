@@ -123,16 +123,20 @@ export interface InitRequest {
 export function init({ folder, lang, library }: InitRequest, output: Output): ExitCode {
   if (folder === '') throw usageError('init needs the name of a new folder');
   const target = resolve(folder);
-  if (existsSync(target) && !statSync(target).isDirectory())
+  if (existsSync(target) && !statSync(target).isDirectory()) {
     throw usageError(`${printable(folder)}: this is a file; choose another name`);
-  if (existsSync(target) && readdirSync(target).length > 0)
+  }
+  if (existsSync(target) && readdirSync(target).length > 0) {
     throw usageError(`${printable(folder)}: this folder is not empty; choose another one`);
+  }
   const checkout = library === undefined ? null : resolve(library);
-  if (checkout !== null && !existsSync(checkout))
+  if (checkout !== null && !existsSync(checkout)) {
     throw usageError(`--library ${printable(library ?? '')}: there is no such folder`);
+  }
   const skeleton = SKELETONS[lang];
-  if (checkout !== null && !existsSync(join(checkout, skeleton.sign)))
+  if (checkout !== null && !existsSync(join(checkout, skeleton.sign))) {
     throw usageError(`--library ${printable(library ?? '')}: this folder has no ${skeleton.sign}`);
+  }
   try {
     create(target, skeleton, checkout);
   } catch (error) {

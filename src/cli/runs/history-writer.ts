@@ -13,10 +13,12 @@ import { tryWrite } from '../../io/whole-file.ts';
 
 /** Checks the options before the run. `caseFile` is the file of the case, if there is one. */
 export function checkHistoryFile(file: string, caseFile: string | undefined, system: System): void {
-  if (system.watchClients === undefined)
+  if (system.watchClients === undefined) {
     throw usageError(`--history: the system ${system.name} does not record client histories`);
-  if (caseFile !== undefined && pathOf(file) === pathOf(caseFile))
+  }
+  if (caseFile !== undefined && pathOf(file) === pathOf(caseFile)) {
     throw usageError(`--history ${printable(file)}: this is the file of the case; choose another one`);
+  }
 }
 
 /** Returns a watcher for the run, and a function that writes the file after it. */

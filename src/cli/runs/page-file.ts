@@ -18,23 +18,27 @@ export interface PageRequest {
 /** Throws if the page cannot be written to this file. Called before the run. */
 export function checkPageFile(file: string, { case: path, force }: PageRequest): void {
   const folder = dirname(resolve(file));
-  if (!existsSync(folder))
+  if (!existsSync(folder)) {
     throw usageError(
       `--html ${printable(file)}: the folder ${printable(shown(folder))} does not exist. ` +
         'Create it, or choose another file.',
     );
+  }
   if (!existsSync(file)) return;
-  if (statSync(file).isDirectory())
+  if (statSync(file).isDirectory()) {
     throw usageError(
       `--html ${printable(file)}: this is a folder. ` +
         `Name a file, such as ${printable(file.replace(/\/+$/, ''))}/run.html`,
     );
-  if (path !== undefined && realpathSync(path) === realpathSync(file))
+  }
+  if (path !== undefined && realpathSync(path) === realpathSync(file)) {
     throw usageError(`--html ${printable(file)}: this is the file of the case. Choose another file for the page.`);
-  if (!force)
+  }
+  if (!force) {
     throw usageError(
       `--html ${printable(file)}: this file already exists. Choose another one, or use --force to overwrite it.`,
     );
+  }
 }
 
 /**
@@ -43,7 +47,8 @@ export function checkPageFile(file: string, { case: path, force }: PageRequest):
  */
 export function writePage(file: string, { testCase, system, words }: Subject, digest: string): string {
   const problem = tryWrite(file, pageOf({ testCase, system, words }, digest, commandLine));
-  if (problem !== null)
+  if (problem !== null) {
     throw failure(`${printable(file)}: the page cannot be written (${printable(problem)}). Choose another file.`);
+  }
   return shown(file);
 }

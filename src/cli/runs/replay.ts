@@ -129,8 +129,9 @@ function refuseBesideFolder(request: ReplayRequest): void {
     ['--html', request.html !== undefined],
   ] as const;
   const wrong = given.find(([, isGiven]) => isGiven);
-  if (wrong !== undefined)
+  if (wrong !== undefined) {
     throw usageError(`${wrong[0]} needs a single case; ${printable(request.case ?? '')} is a folder`);
+  }
 }
 
 function checkNode(node: number, { plan }: Case): void {

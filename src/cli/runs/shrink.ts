@@ -154,8 +154,9 @@ function checkFiles({ out, scenario, force }: ShrinkRequest, file: string): void
     throw usageError(`--scenario ${printable(scenario)}: must not be the file of the case`);
   }
   for (const each of [file, scenario]) {
-    if (each !== undefined && existsSync(each) && kindOfPath(each) === 'folder')
+    if (each !== undefined && existsSync(each) && kindOfPath(each) === 'folder') {
       throw usageError(`${printable(each)}: is a folder; give a file`);
+    }
   }
   if (force) return;
   const taken = [
@@ -164,11 +165,12 @@ function checkFiles({ out, scenario, force }: ShrinkRequest, file: string): void
   ] as const;
   for (const [option, each] of taken) {
     if (each === undefined || !existsSync(each)) continue;
-    if (option === '')
+    if (option === '') {
       throw usageError(
         `${printable(each)} already exists: this case has been shrunk. ` +
           'To shrink it again, add --force, or --out FILE for another file',
       );
+    }
     throw usageError(`${option}${printable(each)}: already exists; give another file, or --force to overwrite it`);
   }
 }
@@ -186,8 +188,9 @@ function write(
   if (script === undefined) return written;
   const name = basename(script).replace(/\.[cm]?ts$/, '');
   const source = scenarioSource(result.case, system, result.violation ?? found.violation, { name });
-  if (!source.ok)
+  if (!source.ok) {
     return { ...written, problem: lost ?? `--scenario: no script was written: ${printable(source.reason)}` };
+  }
   const unwritten = writeFile(script, source.text, '--scenario');
   return unwritten === null ? { ...written, scenario: shown(script) } : { ...written, problem: lost ?? unwritten };
 }

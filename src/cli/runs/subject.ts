@@ -98,8 +98,9 @@ function subjectOfFile(file: string, request: SubjectRequest, loaded: System, co
     ['--nodes', request.nodes],
     ['--set', request.set],
   ] as const) {
-    if (value !== undefined)
+    if (value !== undefined) {
       throw usageError(`${option} works only with --seed, because a case contains all of its settings`);
+    }
   }
   if (kindOfPath(file) === 'folder') throw usageError(`${command} takes one case; ${printable(file)} is a folder`);
   const { testCase, system } = readCase(file, knownSystems(loaded), request.json);

@@ -61,8 +61,9 @@ export class Output implements Messages {
         continue;
       }
       const problem = tryWrite(file, report);
-      if (problem !== null)
+      if (problem !== null) {
         throw failure(`${file}: the report can't be written (${problem}); choose another file with --reporter-file`);
+      }
     }
   }
 

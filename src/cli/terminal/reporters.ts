@@ -38,16 +38,18 @@ export function reportersOf(
     return { file: file === '-' ? null : file, format: FORMATS[name] };
   });
   const toOutput = reporters.filter(({ file }) => file === null).length + (json ? 1 : 0);
-  if (toOutput > 1)
+  if (toOutput > 1) {
     throw usageError(
       `${json ? '--json and --reporter' : 'two reporters'} can't both write to standard output; ` +
         'add --reporter-file FILE',
     );
+  }
   const named = reporters.flatMap(({ file }) => file ?? []);
   const folder = named.find((file) => existsSync(file) && statSync(file).isDirectory());
   if (folder !== undefined) throw usageError(`--reporter-file ${printable(folder)}: is a folder; give a file`);
-  if (new Set(named).size < named.length)
+  if (new Set(named).size < named.length) {
     throw usageError("--reporter-file: two reporters can't write to the same file");
+  }
   return reporters;
 }
 

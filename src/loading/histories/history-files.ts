@@ -40,8 +40,9 @@ export function readHistoryFile(file: string): string {
     const other = beside === undefined ? 'the history.edn of the same test' : join(dirname(file), beside);
     throw usageError(`${printable(file)}: this is Jepsen's binary format; give ${printable(other)} instead`);
   }
-  if (bytes[0] === 0x1f && bytes[1] === 0x8b)
+  if (bytes[0] === 0x1f && bytes[1] === 0x8b) {
     throw usageError(`${printable(file)}: the file is compressed; decompress it first, for example with gunzip`);
+  }
   const encoding = encodingOf(bytes);
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
@@ -71,8 +72,9 @@ function isStoredTest(file: string, bytes: Uint8Array): boolean {
 
 /** Detects the encoding by the byte order mark, or by zero bytes next to the first characters. */
 function encodingOf([first, second, third, fourth]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0 && third !== 0 && fourth === 0))
+  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0 && third !== 0 && fourth === 0)) {
     return 'utf-16le';
+  }
   return (first === 0xfe && second === 0xff) || (first === 0 && second !== 0 && third === 0) ? 'utf-16be' : 'utf-8';
 }
 

@@ -41,8 +41,9 @@ export async function judgeFile(request: FileRequest): Promise<FileOutcome> {
         : request.model;
     return judgeText(historyFileAt(request.file), model, request);
   } catch (error) {
-    if (error instanceof WhitewaterError)
+    if (error instanceof WhitewaterError) {
       return { type: 'refused', file: request.file, message: error.message, exitCode: error.exitCode };
+    }
     throw error;
   }
 }
@@ -56,12 +57,14 @@ function judgeText(
   const { recording, format } = readRecording(file, request.format);
   const operations = recording.operations.length;
   const about = { file: request.file, operations, format, initial: shownInitial(request.initial) };
-  if (operations === 0)
+  if (operations === 0) {
     return { type: 'judged', result: { ...about, ...NOTHING, wallSeconds: secondsSince(began) }, spans: [] };
+  }
   const judged = judgeRecording(recording, { ...request, model: given, format });
   const { model, level } = judged;
-  if (!judged.ok)
+  if (!judged.ok) {
     throw refusal(file, judged.problem, `read as --format ${format}${model === null ? '' : ` --model ${model}`}`);
+  }
   return {
     type: 'judged',
     result: { ...about, ...judged.verdict, model, level, wallSeconds: secondsSince(began) },
@@ -77,17 +80,19 @@ function readRecording(
   const text = readHistoryFile(file);
   const isEmpty = /^[\s\uFEFF]*$/.test(text.slice(0, 1000)) && text.trim() === '';
   const format = given ?? guessFormat(file, text) ?? (isEmpty ? 'json' : null);
-  if (format === null)
+  if (format === null) {
     throw refusal(
       file,
       unrecognised(text),
       `the format is not clear from the name or the first lines; add --format ${FORMAT_NAMES.join(', ')}`,
     );
+  }
   const parsed = parseRecording(text, format);
   if (!parsed.ok) throw refusal(file, parsed.problem, `read as --format ${format}`);
   const { recording } = parsed;
-  if (!recording.hasOperations && format === 'jepsen-log' && !isEmpty)
+  if (!recording.hasOperations && format === 'jepsen-log' && !isEmpty) {
     throw refusal(file, unrecognised(text), `read as --format ${format}`);
+  }
   return { recording, format };
 }
 

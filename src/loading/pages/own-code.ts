@@ -36,12 +36,14 @@ export function ownCode(
 
 function wasmCode(file: string, violations: readonly Violation[]): Pick<PageData, 'wasm' | 'withoutCode'> {
   // The page runs the case when it is opened, and could not stop it.
-  if (violations.some(({ signature }) => signature.includes(LibraryOverrun.name)))
+  if (violations.some(({ signature }) => signature.includes(LibraryOverrun.name))) {
     return { withoutCode: 'because it does not return in this run' };
+  }
   // A Go program computes the same run only with the same changes.
   const module = strippedModule(accelerated(readFileSync(file)));
   const megabytes = module.length / 2 ** 20;
-  if (megabytes > MOST_MB)
+  if (megabytes > MOST_MB) {
     return { withoutCode: `because its module has ${megabytes.toFixed(1)} MB, and the limit is ${MOST_MB} MB` };
+  }
   return { wasm: gzipSync(module).toString('base64') };
 }

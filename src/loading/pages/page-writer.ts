@@ -42,8 +42,9 @@ interface PagedRun {
 /** Returns the page as HTML. The page compares `digest` with that of its own run. */
 export function pageOf({ testCase, system, words }: PagedRun, digest: string, commandLine: CommandLine): string {
   const command = commandLine('replay', ...words);
-  if (findSystem(system.name) === system)
+  if (findSystem(system.name) === system) {
     return runPage(template(), { case: testCase, recording: null, command, digest }, runTitle(testCase));
+  }
   const view = trapped(() => recordRun(testCase, system));
   return runPage(
     template(),

@@ -92,8 +92,9 @@ describe('a mutated Plan', () => {
           plan.nodes.length === before.nodes.length &&
           plan.faults.length === before.faults.length &&
           JSON.stringify(plan.faults) !== JSON.stringify(before.faults)
-        )
+        ) {
           seen.add('other faults');
+        }
       });
     }
     expect([...seen].sort()).toEqual([

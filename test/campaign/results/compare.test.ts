@@ -1,6 +1,5 @@
 // What is new, what is gone, what has become rarer; and how far that may be chance.
 
-import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { compareCampaigns } from '../../../src/campaign/results/compare.ts';
 import type { CampaignSummary } from '../../../src/campaign/results/summary.ts';

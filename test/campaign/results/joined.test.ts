@@ -91,8 +91,9 @@ test('seeds that were folded in parts come to the same as seeds that were folded
         [0, first],
         [first, second],
         [second, all.length],
-      ] as const)
+      ] as const) {
         joined.append(kept(folded(from, all.slice(from, to))));
+      }
       expect(joined.state()).toEqual(folded(0, all).state());
       expect(joined.signatures()).toEqual(folded(0, all).signatures());
     }),

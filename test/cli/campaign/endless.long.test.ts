@@ -22,8 +22,9 @@ async function rounds(out: string): Promise<readonly ListedCampaign[]> {
 async function runRounds(count: number, out: string, ...args: readonly string[]): Promise<Ended> {
   const child = start(...args, '--out', out);
   const whole = ended(child);
-  while ((await rounds(out)).filter(({ status }) => status === 'ended').length < count && child.exitCode === null)
+  while ((await rounds(out)).filter(({ status }) => status === 'ended').length < count && child.exitCode === null) {
     await sleep(100);
+  }
   child.kill('SIGINT');
   return whole;
 }

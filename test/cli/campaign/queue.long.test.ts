@@ -97,8 +97,9 @@ describe.runIf(hasRedis)('a campaign over a queue', async () => {
       'nothing',
       { campaign: '../../etc/passwd', from: 0, count: 1 },
       { campaign: (answers ?? '').split(':')[2], from: 0, count: 1e9 },
-    ])
+    ]) {
       await queue.add('seeds', job);
+    }
     await redis.client.rpush(answers ?? '', 'nothing', Buffer.from([31, 139, 8, 0]));
     // A result that lacks seeds, and workers that no machine could be.
     await redis.client.rpush(
@@ -106,8 +107,9 @@ describe.runIf(hasRedis)('a campaign over a queue', async () => {
       packAnswer({ from: 0, results: [{ type: 'broken', seed: 0, reason: 'a lie' }], wallMs: 1 }),
     );
     const [seconds] = await redis.client.time();
-    for (const member of ['bogus', 'x Infinity', 'x 1e9'])
+    for (const member of ['bogus', 'x Infinity', 'x 1e9']) {
       await redis.client.zadd(`whitewater:workers:${(meta ?? '').split(':')[1] ?? ''}`, Number(seconds) + 5, member);
+    }
     const { code, stderr, campaign: result } = await campaign;
     expect(code).toBe(0);
     expect(stderr).toMatch(/a result in the queue is not valid; its seeds are run again/);

@@ -149,8 +149,9 @@ describe('an object for each operation', () => {
   });
 
   test('may have happened or not if it reports anything but success', async () => {
-    for (const status of ['"status":"timeout"', '"ok":false', '"error":"reset"'])
+    for (const status of ['"status":"timeout"', '"ok":false', '"error":"reset"']) {
       expect((await judged('h.jsonl', put.replace('}', `,${status}}`) + get)).code, status).toBe(0);
+    }
     expect((await judged('h.jsonl', put.replace('}', ',"status":"ok","output":"stored"}') + get)).code).toBe(1);
   });
 });

@@ -82,8 +82,9 @@ export function tableResult(table: Table, ends: Hunted, wallSeconds: number): Mu
 
 function checkRequest({ request: { ids, profile }, system }: Table): void {
   const known = [...system.mutants, ...(system.controls ?? [])].map(({ id }) => id);
-  for (const id of ids)
+  for (const id of ids) {
     if (!known.includes(id)) throw unknownName('mutants', id, `mutant or control of ${system.name}`, known);
+  }
   if (profile !== undefined && profileOf(system, profile).beyondModel === true) {
     throw usageError(
       `--profile ${profile} includes faults that ${system.name} does not promise to tolerate, ` +

@@ -114,8 +114,9 @@ function afterUndecided(
   request: CampaignRequest,
   { seed, case: file, replay }: CampaignSummary['undecided'][number],
 ): Advice {
-  if (request.guided && typeof file !== 'string')
+  if (request.guided && typeof file !== 'string') {
     return [[runAgain(request, seed), 'Repeat the run, and save it elsewhere']];
+  }
   return [[`${replay ?? replaySeed(request, seed)} --trace`, 'See why the run has no verdict']];
 }
 

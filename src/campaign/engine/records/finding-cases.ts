@@ -50,9 +50,9 @@ export class FindingCases {
     const { cases, search, shrinking } = this;
     for (const finding of findings) {
       const { seed } = finding;
-      if (cases.find(seed).file !== null)
+      if (cases.find(seed).file !== null) {
         shrinking.note(finding, search === null ? this.caseOf(seed) : this.storedCase(seed), cases.pathOf(seed));
-      else if (search === null) this.keep(finding);
+      } else if (search === null) this.keep(finding);
     }
   }
 

@@ -37,16 +37,18 @@ export function readCases(folder: string, systems: readonly System[]): readonly 
 
 /** Reads everything in a folder that has a page. Throws if there is nothing. */
 export function readFolder(folder: string, systems: readonly System[], commandLine: CommandLine): FolderContents {
-  if (!existsSync(folder))
+  if (!existsSync(folder)) {
     throw usageError(
       `${folder}: this folder does not exist. To create it with a campaign: ` +
-        `${commandLine('campaign', '--out', folder)}`,
+        commandLine('campaign', '--out', folder),
     );
-  if (kindOfPath(folder) !== 'folder')
+  }
+  if (kindOfPath(folder) !== 'folder') {
     throw usageError(
       `${folder}: this is a file, but report needs a folder. To make the page of a single case: ` +
-        `${commandLine('replay', folder, '--html', 'run.html')}`,
+        commandLine('replay', folder, '--html', 'run.html'),
     );
+  }
   const campaign = readRecord(join(folder, CAMPAIGN_FILE));
   const mutants = readMutants(join(folder, MUTANTS_FILE));
   const cases = readCases(folder, systems);

@@ -31,23 +31,26 @@ export function checkFolder(
   systems: readonly System[],
   reporterFiles: readonly string[],
 ): void {
-  if (existsSync(out) && !statSync(out).isDirectory())
+  if (existsSync(out) && !statSync(out).isDirectory()) {
     throw usageError(`--out ${printable(out)}: is a file, not a folder`);
+  }
   const stray = reporterFiles.find(
     (file) => dirname(resolve(file)) === resolve(out) && (file.endsWith('.json') || basename(file) === INDEX),
   );
-  if (stray !== undefined)
+  if (stray !== undefined) {
     throw usageError(
       `--reporter-file ${printable(stray)}: a file in the folder of the cases would be read as one of them; ` +
         'choose another folder',
     );
+  }
   const index = join(out, INDEX);
   if (html && existsSync(out)) readCases(out, systems);
-  if (html && !force && !continues && existsSync(index))
+  if (html && !force && !continues && existsSync(index)) {
     throw usageError(
       `--html: ${printable(shown(index))} already exists; ` +
         'overwrite it with --force, or choose another folder with --out DIR',
     );
+  }
 }
 
 /** Returns an error message, or null on success. */

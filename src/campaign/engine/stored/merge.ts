@@ -87,8 +87,9 @@ function shrunkOf(fold: CampaignFold, parts: readonly StoredCampaign[]): Readonl
   for (const {
     seed,
     violation: { signature },
-  } of fold.findings)
+  } of fold.findings) {
     if (!firsts.has(signature)) firsts.set(signature, seed);
+  }
   return new Map(
     [...firsts].slice(0, MOST_SHRUNK).flatMap(([signature, seed]) => {
       const small = parts.find(({ row }) => seed < row.first_seed + row.seeds)?.shrunk.get(signature);

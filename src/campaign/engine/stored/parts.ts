@@ -41,8 +41,9 @@ function partsIn(given: string, place: StorePlace): readonly Part[] {
     const own = row.settings.shard;
     if (own === null || own.of !== shard.of || difference(last, row) !== null) continue;
     // If a shard was started again but is unfinished, use the complete one.
-    if (row.status === 'ended' || newest.get(own.index)?.row.status !== 'ended')
+    if (row.status === 'ended' || newest.get(own.index)?.row.status !== 'ended') {
       newest.set(own.index, { store, id: row.id, row });
+    }
   }
   return [...newest.values()];
 }
@@ -61,7 +62,7 @@ function neededOf(parts: readonly Part[], commandLine: CommandLine): readonly Pa
     if (part.row.status !== 'ended') {
       throw usageError(
         `${campaignName(part)} is unfinished; continue it first: ` +
-          `${commandLine('campaign', '--resume', part.id, '--out', shown(part.store.folder))}`,
+          commandLine('campaign', '--resume', part.id, '--out', shown(part.store.folder)),
       );
     }
     if (before !== undefined) checkNeighbours(before, part);
@@ -76,24 +77,28 @@ function refuseNoPart(part: Part): void {
     settings: { guided },
     series,
   } = part.row;
-  if (guided)
+  if (guided) {
     throw usageError(`${campaignName(part)} is guided: its runs depend on each other, so it cannot be merged`);
-  if (series !== null)
+  }
+  if (series !== null) {
     throw usageError(
       `${campaignName(part)} is a round of an endless campaign. ` +
         'The store keeps only its results, so it cannot be merged',
     );
+  }
 }
 
 function checkNeighbours(before: Part, part: Part): void {
   const other = difference(before.row, part.row);
-  if (other !== null)
+  if (other !== null) {
     throw usageError(
       `${campaignName(before)} and ${campaignName(part)} cannot be merged, because their settings differ (${other})`,
     );
+  }
   const [end, start] = [before.row.first_seed + before.row.seeds, part.row.first_seed];
-  if (start < end)
+  if (start < end) {
     throw usageError(`${partName(before)} and ${partName(part)} overlap: both ran seed ${start}; name each shard once`);
+  }
   if (start > end && part.row.settings.shard === null) {
     throw usageError(
       `seeds ${end} to ${start - 1} are missing between ${campaignName(before)} and ${campaignName(part)}; ` +
