@@ -5,14 +5,14 @@
  * MUTANTS=a,b TRIALS=5 MEVENTS=10 (millions of events per trial) PROFILE=default.
  */
 import { at, present } from '../src/base/assert.ts';
+import { GuidedSearch } from '../src/campaign/guidance/guided-search.ts';
 import { Coverage } from '../src/campaign/results/coverage.ts';
 import { Covered } from '../src/campaign/results/covered.ts';
-import { GuidedSearch } from '../src/campaign/guidance/guided-search.ts';
 import type { CheckerClass } from '../src/facts/checker.ts';
 import { reaches } from '../src/facts/severity.ts';
 import { findProfile } from '../src/run/plans/profile.ts';
-import { run } from '../src/run/run.ts';
 import { caseOf, drawPlan } from '../src/run/plans/swarm.ts';
+import { run } from '../src/run/run.ts';
 import { raftSystem } from '../src/systems/raft/system.ts';
 
 const STOP_AT: CheckerClass = 'outcome';

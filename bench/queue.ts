@@ -2,9 +2,9 @@
  * Measures the overhead of a distributed campaign: the size of the results in Redis, and the processor time
  * for packing, unpacking and adding them up. Prints figures, and checks nothing.
  */
+import { packAnswer, unpackAnswer } from '../src/campaign/queue/wire.ts';
 import { CampaignFold } from '../src/campaign/results/fold.ts';
 import { type BatchResult, type BatchTask, runBatch } from '../src/campaign/workers/batch.ts';
-import { packAnswer, unpackAnswer } from '../src/campaign/queue/wire.ts';
 import { raftSystem } from '../src/systems/raft/system.ts';
 
 const SEEDS = 2000;

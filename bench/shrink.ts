@@ -10,20 +10,20 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CASES, type CasesTask, type CaseTrial } from '../src/campaign/workers/case-trials.ts';
 import { WorkerPool } from '../src/campaign/workers/pool.ts';
-import { loadScenario } from '../src/loading/scenario-files.ts';
 import { shrinkingOf } from '../src/campaign/workers/shrink-on-pool.ts';
 import { playScenario } from '../src/debug/scenario/scenario.ts';
 import { cutBehind } from '../src/debug/shrink/conversation.ts';
 import { type ShrinkResult, shrinkResult } from '../src/debug/shrink/shrink-result.ts';
+import { loadScenario } from '../src/loading/scenario-files.ts';
 import { scenarioSource } from '../src/report/source/scenario-source.ts';
 import { formatCase, parseCase } from '../src/run/cases/case.ts';
 import type { Case } from '../src/run/cases/case-type.ts';
 import { findProfile } from '../src/run/plans/profile.ts';
-import { run } from '../src/run/run.ts';
 import { drawCase } from '../src/run/plans/swarm.ts';
+import { run } from '../src/run/run.ts';
 import { findTarget, type ViolatingRun } from '../src/run/target.ts';
-import { raftSystem } from '../src/systems/raft/system.ts';
 import { findVariant } from '../src/system-interface/variants.ts';
+import { raftSystem } from '../src/systems/raft/system.ts';
 
 /** The search for a failing seed ends after this many seeds. */
 const MOST_SEEDS = 4000;

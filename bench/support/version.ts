@@ -8,10 +8,10 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { at, present } from '../../src/base/assert.ts';
 import type { Case } from '../../src/run/cases/case-type.ts';
-import type { run } from '../../src/run/run.ts';
 import type { drawCase } from '../../src/run/plans/swarm.ts';
-import type { raftSystem } from '../../src/systems/raft/system.ts';
+import type { run } from '../../src/run/run.ts';
 import type { System } from '../../src/system-interface/system.ts';
+import type { raftSystem } from '../../src/systems/raft/system.ts';
 import { recording, repeating } from './answers.ts';
 import type { Job, Measured } from './measured-version.ts';
 

@@ -4,9 +4,9 @@
  * that all other modules can come from V8's compile cache.
  */
 import module from 'node:module';
+import { guardErrors } from '../loading/uncaught.ts';
 import { programVersion } from '../run/version.ts';
 import { guardStreams } from './terminal/streams.ts';
-import { guardErrors } from '../loading/uncaught.ts';
 
 /** `enableCompileCache` is optional, because Node 20 does not have it. */
 const node: Pick<typeof module, 'createRequire'> & { readonly enableCompileCache?: () => unknown } = module;

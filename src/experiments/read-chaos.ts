@@ -11,11 +11,11 @@ import { valueModel } from '../history/judge/models.ts';
 import type { Observer } from '../kernel/observer.ts';
 import type { Json, Plan } from '../kernel/plan.ts';
 import { findProfile } from '../run/plans/profile.ts';
-import { run } from '../run/run.ts';
 import { caseOf, drawPlan } from '../run/plans/swarm.ts';
+import { run } from '../run/run.ts';
+import type { ClientsWatch } from '../system-interface/system.ts';
 import type { Raft } from '../systems/raft/node/state.ts';
 import { raftSystem } from '../systems/raft/system.ts';
-import type { ClientsWatch } from '../system-interface/system.ts';
 import type { Way } from './read-costs.ts';
 
 export interface ReadChaosTrial {

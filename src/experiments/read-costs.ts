@@ -4,10 +4,10 @@
  * messages and syncs. It does not know how Raft serves reads.
  */
 import { assert } from '../base/assert.ts';
+import type { ReadWay } from '../consensus/log/command.ts';
 import type { Moment, Observer } from '../kernel/observer.ts';
 import type { WorkloadSettings } from '../kernel/plan.ts';
 import type { Micros, NodeId, RequestId } from '../protocol.ts';
-import type { ReadWay } from '../consensus/log/command.ts';
 import type { Raft } from '../systems/raft/node/state.ts';
 import { endlessCase, type ExperimentWorld, type Extensions, NO_CLIENTS, uniform } from './experiment-world.ts';
 import { Lab } from './lab.ts';

@@ -4,14 +4,14 @@
  */
 import { readFileSync } from 'node:fs';
 import { printable } from '../base/printable.ts';
-import type { Json } from '../kernel/plan.ts';
-import { merge, numberAt } from '../run/plans/fixed-values.ts';
-import { suggestion } from '../system-interface/nearest.ts';
-import { planValues } from '../run/plans/plan-values.ts';
-import { problemText, shortJson } from '../run/cases/problems.ts';
-import { drawFixedPlan, drawPlan, type SwarmOptions } from '../run/plans/swarm.ts';
-import type { FixedValues, Problem, Profile, System } from '../system-interface/system.ts';
 import { type WhitewaterError, reasonOf, usageError } from '../io/exit.ts';
+import type { Json } from '../kernel/plan.ts';
+import { problemText, shortJson } from '../run/cases/problems.ts';
+import { merge, numberAt } from '../run/plans/fixed-values.ts';
+import { planValues } from '../run/plans/plan-values.ts';
+import { drawFixedPlan, drawPlan, type SwarmOptions } from '../run/plans/swarm.ts';
+import { suggestion } from '../system-interface/nearest.ts';
+import type { FixedValues, Problem, Profile, System } from '../system-interface/system.ts';
 import { jsonOf, leaves, membersOf, nameOf, planParts, valueOf } from './value-texts.ts';
 
 export interface GivenValues {

@@ -1,10 +1,10 @@
 /** Loads the program of a Maelstrom node, whatever its language. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
+import { loadGoProgram } from '../runtimes/go/go-program.ts';
+import { type JavaScriptProgram, loadJavaScript } from '../runtimes/javascript/load-javascript.ts';
+import { nativeProgram } from '../runtimes/process/native-program.ts';
 import { ProgramLoadError } from '../runtimes/program.ts';
 import type { MaelstromProgram } from '../systems/maelstrom/system.ts';
-import { loadGoProgram } from '../runtimes/go/go-program.ts';
-import { nativeProgram } from '../runtimes/process/native-program.ts';
-import { type JavaScriptProgram, loadJavaScript } from '../runtimes/javascript/load-javascript.ts';
 
 /** Throws a `ProgramLoadError` that says what to do instead. */
 export async function loadProgram(file: string): Promise<MaelstromProgram> {

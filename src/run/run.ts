@@ -5,6 +5,7 @@
 import { assert, AssertionError } from '../base/assert.ts';
 import type { Violation } from '../facts/checker.ts';
 import type { Measure } from '../facts/measure.ts';
+import { reaches } from '../facts/severity.ts';
 import { CalmChoices } from '../kernel/calm-choices.ts';
 import type { Choices } from '../kernel/choices.ts';
 import { drive } from '../kernel/drive.ts';
@@ -17,7 +18,6 @@ import type { NodeId, Protocol } from '../protocol.ts';
 import type { Inspection, System } from '../system-interface/system.ts';
 import { findVariant } from '../system-interface/variants.ts';
 import type { Case, ChoiceTable, StopAt } from './cases/case-type.ts';
-import { reaches } from '../facts/severity.ts';
 import { EndlessLoop } from './time-limit.ts';
 
 export interface Outcome {

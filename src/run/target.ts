@@ -1,8 +1,8 @@
 /** Selects the violation of a run that a command works on: the one to shrink, to explain or to bisect. */
 import type { Violation } from '../facts/checker.ts';
+import { reaches } from '../facts/severity.ts';
 import type { System } from '../system-interface/system.ts';
 import type { Case, StopAt } from './cases/case-type.ts';
-import { reaches } from '../facts/severity.ts';
 import { type Outcome, run } from './run.ts';
 
 /** Identifies a bug. Two violations with equal targets are the same bug, even in different runs. */

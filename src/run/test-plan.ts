@@ -4,15 +4,15 @@
  */
 import { assert, AssertionError } from '../base/assert.ts';
 import type { Plan } from '../kernel/plan.ts';
-import { findSystem, systems } from '../systems/registry.ts';
+import { suggestion } from '../system-interface/nearest.ts';
 import type { System } from '../system-interface/system.ts';
 import { findVariant, variantsOf } from '../system-interface/variants.ts';
+import { findSystem, systems } from '../systems/registry.ts';
 import { parseCase } from './cases/case.ts';
 import type { Case, ChoiceTable, StopAt } from './cases/case-type.ts';
 import type { ParsedCase } from './cases/check-case.ts';
-import { suggestion } from '../system-interface/nearest.ts';
-import { type Outcome, run } from './run.ts';
 import { caseOf, UNDECIDED } from './plans/swarm.ts';
+import { type Outcome, run } from './run.ts';
 
 export interface TestPlan extends Plan {
   /** Absent if every decision is drawn from the seed of the plan. */

@@ -1,8 +1,8 @@
 /**
  * The built-in systems, which a case can refer to by name.
  */
-import { raftSystem } from './raft/system.ts';
 import type { System } from '../system-interface/system.ts';
+import { raftSystem } from './raft/system.ts';
 
 const registered: readonly System[] = [raftSystem];
 

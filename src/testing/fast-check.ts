@@ -11,14 +11,14 @@ import { formatCase } from '../run/cases/case.ts';
 import { LIMITS } from '../run/cases/case-schema.ts';
 import type { StopAt } from '../run/cases/case-type.ts';
 import type { Case } from '../run/cases/case-type.ts';
-import { suggestion } from '../system-interface/nearest.ts';
 import { findProfile } from '../run/plans/profile.ts';
-import { run } from '../run/run.ts';
 import { drawPlan, type SwarmOptions } from '../run/plans/swarm.ts';
+import { run } from '../run/run.ts';
 import { meant } from '../run/target.ts';
 import { checkMutant, parseSubject, planCase, planOf, TEST_STOP_AT, type TestPlan } from '../run/test-plan.ts';
-import { raftSystem } from '../systems/raft/system.ts';
+import { suggestion } from '../system-interface/nearest.ts';
 import type { Profile, System } from '../system-interface/system.ts';
+import { raftSystem } from '../systems/raft/system.ts';
 
 export interface PlanOptions {
   /** The system under test. Default: Raft. */

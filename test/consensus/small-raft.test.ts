@@ -8,8 +8,8 @@ import type { NodeContract, NodeState } from '../../src/facts/contract.ts';
 import { checkersOf } from '../../src/facts/inspect.ts';
 import { recordRun } from '../../src/report/recording/record-run.ts';
 import type { Case } from '../../src/run/cases/case-type.ts';
-import { run } from '../../src/run/run.ts';
 import { drawCase } from '../../src/run/plans/swarm.ts';
+import { run } from '../../src/run/run.ts';
 import { type Small, smallContract } from '../support/small-raft.ts';
 import { describedBy, smallRaftSystem } from '../support/small-raft-system.ts';
 

@@ -5,11 +5,11 @@ import { expect, test } from 'vitest';
 import { at } from '../../src/base/assert.ts';
 import type { Fault } from '../../src/kernel/plan.ts';
 import type { Protocol } from '../../src/protocol.ts';
-import { type Outcome, run } from '../../src/run/run.ts';
 import { drawCase } from '../../src/run/plans/swarm.ts';
+import { type Outcome, run } from '../../src/run/run.ts';
 import { memberAt } from '../../src/system-interface/parse.ts';
-import { raftSystem } from '../../src/systems/raft/system.ts';
 import type { System } from '../../src/system-interface/system.ts';
+import { raftSystem } from '../../src/systems/raft/system.ts';
 
 const calm = at(raftSystem.profiles, 1);
 

@@ -4,8 +4,8 @@
 import { describe, expect, test } from 'vitest';
 import { assert } from '../../src/base/assert.ts';
 import type { Case } from '../../src/run/cases/case-type.ts';
-import { run } from '../../src/run/run.ts';
 import { drawCase } from '../../src/run/plans/swarm.ts';
+import { run } from '../../src/run/run.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 import { goldenLine } from '../support/golden.ts';
 

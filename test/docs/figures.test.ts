@@ -1,10 +1,10 @@
 // Figures that a page copies from the table of mutants, from another page or from the code agree with their origin.
 
 import { expect, test } from 'vitest';
+import { at, present } from '../../src/base/assert.ts';
 import { LIMITS } from '../../src/run/cases/case-schema.ts';
 import { drawCase } from '../../src/run/plans/swarm.ts';
 import { run } from '../../src/run/run.ts';
-import { at, present } from '../../src/base/assert.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 import { matchesOf, tablesOf, textOf } from './markdown.ts';
 

@@ -3,9 +3,9 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { defaultSettings, settingRanges } from '../../src/consensus/log/settings.ts';
 import { planParts } from '../../src/loading/value-texts.ts';
 import { planValues } from '../../src/run/plans/plan-values.ts';
-import { defaultSettings, settingRanges } from '../../src/consensus/log/settings.ts';
 
 /** The cells of each row whose first cell is a name. */
 const rows = readFileSync(new URL('../../docs/reference/settings.md', import.meta.url), 'utf8')

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { system } from '../../examples/counter.ts';
 import { assert } from '../../src/base/assert.ts';
-import { type Outcome, run } from '../../src/run/run.ts';
 import { drawCase } from '../../src/run/plans/swarm.ts';
+import { type Outcome, run } from '../../src/run/run.ts';
 
 const SEEDS = Array.from({ length: 60 }, (_, i) => i + 1);
 

@@ -1,10 +1,10 @@
 // Simulated elections. elections.long.test.ts compares their statistics with the paper and the dissertation.
 
 import { describe, expect, test } from 'vitest';
+import { distributionOf, meanOf } from '../../src/base/statistics.ts';
 import { electionTimeouts } from '../../src/experiments/election-timeouts.ts';
 import { failover, type FailoverTrial } from '../../src/experiments/failover.ts';
 import { FIGURE_16 } from '../../src/experiments/paper.ts';
-import { distributionOf, meanOf } from '../../src/base/statistics.ts';
 import { runTrial } from '../../src/experiments/trial.ts';
 import { trials, WORLD } from '../support/election-trials.ts';
 

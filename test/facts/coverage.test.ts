@@ -5,11 +5,11 @@ import { describe, expect, test } from 'vitest';
 import { at, present } from '../../src/base/assert.ts';
 import type { Observer } from '../../src/kernel/observer.ts';
 import type { NodeId } from '../../src/protocol.ts';
-import { run } from '../../src/run/run.ts';
 import { drawCase } from '../../src/run/plans/swarm.ts';
+import { run } from '../../src/run/run.ts';
+import type { CoverageWatch } from '../../src/system-interface/system.ts';
 import type { Raft, RaftState } from '../../src/systems/raft/node/state.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
-import type { CoverageWatch } from '../../src/system-interface/system.ts';
 import { TestNode } from '../support/raft-node.ts';
 
 const profile = at(raftSystem.profiles, 0);

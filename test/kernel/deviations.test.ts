@@ -6,8 +6,8 @@ import { CalmChoices } from '../../src/kernel/calm-choices.ts';
 import { deviationsOf } from '../../src/kernel/deviations.ts';
 import { drive } from '../../src/kernel/drive.ts';
 import type { Case } from '../../src/run/cases/case-type.ts';
-import { makeChoices, prepare, run } from '../../src/run/run.ts';
 import { drawCase } from '../../src/run/plans/swarm.ts';
+import { makeChoices, prepare, run } from '../../src/run/run.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 
 const drawn = drawCase(raftSystem, at(raftSystem.profiles, 0), 3, 'end', {});

@@ -4,9 +4,9 @@ import { drive } from '../../src/kernel/drive.ts';
 import type { Simulator } from '../../src/kernel/simulator.ts';
 import type { Case } from '../../src/run/cases/case-type.ts';
 import { prepare, run, makeChoices } from '../../src/run/run.ts';
+import type { System } from '../../src/system-interface/system.ts';
 import { registerProtocol } from '../../src/systems/register/node.ts';
 import { registerSystem } from '../../src/systems/register/system.ts';
-import type { System } from '../../src/system-interface/system.ts';
 import { chronicler, play, puppet, quiet, setUp, type Strings, timeOf } from '../support/puppet.ts';
 import { chronicle, registerCase, registerPlan, registerSeed } from '../support/register.ts';
 

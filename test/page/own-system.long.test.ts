@@ -7,8 +7,8 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { folder, whitewater } from '../cli/program.ts';
 import { launchChromium, newPage, watchFor } from '../support/chromium.ts';
-import { wasmModule } from '../support/wasm-module.ts';
 import { has } from '../support/tools.ts';
+import { wasmModule } from '../support/wasm-module.ts';
 
 const hasChromium = has('chromium');
 const SYSTEM = 'examples/libraries/javascript/raft.js';

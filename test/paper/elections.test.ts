@@ -1,8 +1,8 @@
 // Raft §5.1, §5.2 and §5.4.1, and the boxes "RequestVote RPC" and "Rules for Servers" of Fig. 2: a test for each
 // sentence about terms and elections that a single node can keep or break.
 import { describe, expect, test } from 'vitest';
-import type { Message } from '../../src/systems/raft/node/messages.ts';
 import { defaultSettings } from '../../src/consensus/log/settings.ts';
+import type { Message } from '../../src/systems/raft/node/messages.ts';
 import { appendEntries, leader, matched, mismatched, requestVote, TestNode } from '../support/raft-node.ts';
 
 const granted = (term: number): Message => ({ type: 'requestVoteReply', term, voteGranted: true });

@@ -1,8 +1,8 @@
 // Raft §6 and dissertation §4.3: from any set of voters to any other, by way of a configuration in which both have
 // their say.
 import { expect, test } from 'vitest';
-import { changeVoters } from '../../src/debug/scenario/commands.ts';
 import type { Configuration } from '../../src/consensus/log/configuration.ts';
+import { changeVoters } from '../../src/debug/scenario/commands.ts';
 import type { Message } from '../../src/systems/raft/node/messages.ts';
 import { rules } from '../../src/systems/raft/node/rules.ts';
 import {

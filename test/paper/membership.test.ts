@@ -2,9 +2,9 @@
 // break. Joint consensus has a file of its own.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { addLearner, addVoter, changeVoters, promoteLearner, removeNode } from '../../src/debug/scenario/commands.ts';
 import type { Request } from '../../src/consensus/log/command.ts';
 import type { Configuration } from '../../src/consensus/log/configuration.ts';
+import { addLearner, addVoter, changeVoters, promoteLearner, removeNode } from '../../src/debug/scenario/commands.ts';
 import type { Message } from '../../src/systems/raft/node/messages.ts';
 import { rules } from '../../src/systems/raft/node/rules.ts';
 import {

@@ -3,8 +3,8 @@ import { system as counter } from '../../examples/counter.ts';
 import { present } from '../../src/base/assert.ts';
 import type { ChoiceTable } from '../../src/run/cases/case-type.ts';
 import { findProfile } from '../../src/run/plans/profile.ts';
-import { run } from '../../src/run/run.ts';
 import { drawCase, drawPlan } from '../../src/run/plans/swarm.ts';
+import { run } from '../../src/run/run.ts';
 import { planCase, planOf, runPlan } from '../../src/run/test-plan.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 

@@ -4,13 +4,13 @@
 import { describe, expect, test } from 'vitest';
 import type { Protocol } from '../../src/protocol.ts';
 import type { Case } from '../../src/run/cases/case-type.ts';
+import { drawCase } from '../../src/run/plans/swarm.ts';
 import { run } from '../../src/run/run.ts';
 import { StateAt } from '../../src/run/state-at.ts';
-import { drawCase } from '../../src/run/plans/swarm.ts';
 import { verify } from '../../src/run/verify.ts';
+import type { System } from '../../src/system-interface/system.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 import { registerSystem } from '../../src/systems/register/system.ts';
-import type { System } from '../../src/system-interface/system.ts';
 
 function drawn(system: System, seed: number): Case {
   const [profile] = system.profiles;

@@ -8,10 +8,10 @@ import type { Moment, Observer } from '../../src/kernel/observer.ts';
 import type { Fault, Json } from '../../src/kernel/plan.ts';
 import { SeededChoices } from '../../src/kernel/seeded-choices.ts';
 import type { Case } from '../../src/run/cases/case-type.ts';
-import { type Outcome, outcomeOf, prepare } from '../../src/run/run.ts';
 import { drawCase } from '../../src/run/plans/swarm.ts';
-import { raftSystem } from '../../src/systems/raft/system.ts';
+import { type Outcome, outcomeOf, prepare } from '../../src/run/run.ts';
 import type { Profile } from '../../src/system-interface/system.ts';
+import { raftSystem } from '../../src/systems/raft/system.ts';
 
 const MOST_REQUESTS = 60;
 

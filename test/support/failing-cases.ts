@@ -1,12 +1,12 @@
 // Seeds that show a mutant. They are searched for, so that tests do not depend on what a certain seed draws.
 
-import { findProfile } from '../../src/run/plans/profile.ts';
 import type { Case, StopAt } from '../../src/run/cases/case-type.ts';
-import { run } from '../../src/run/run.ts';
+import { findProfile } from '../../src/run/plans/profile.ts';
 import { drawCase } from '../../src/run/plans/swarm.ts';
-import { raftSystem } from '../../src/systems/raft/system.ts';
+import { run } from '../../src/run/run.ts';
 import { meant } from '../../src/run/target.ts';
 import type { System } from '../../src/system-interface/system.ts';
+import { raftSystem } from '../../src/systems/raft/system.ts';
 
 export interface Wanted {
   readonly mutant: string;

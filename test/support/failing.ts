@@ -4,8 +4,8 @@ import { present } from '../../src/base/assert.ts';
 import { findProfile } from '../../src/run/plans/profile.ts';
 import { drawCase } from '../../src/run/plans/swarm.ts';
 import { findTarget, type ViolatingRun } from '../../src/run/target.ts';
-import { raftSystem } from '../../src/systems/raft/system.ts';
 import { findVariant } from '../../src/system-interface/variants.ts';
+import { raftSystem } from '../../src/systems/raft/system.ts';
 
 /** Looks from seed `from` on, in the profile in which the mutant shows best. */
 export function firstDamage(mutant: string, from = 0): ViolatingRun {

@@ -3,8 +3,8 @@
  * states at equal indexes, no operation of a session twice, and no read that misses what was committed before it was
  * asked for.
  */
-import type { Answer, NodeId, RequestId } from '../../src/protocol.ts';
 import type { Request, Result } from '../../src/consensus/log/command.ts';
+import type { Answer, NodeId, RequestId } from '../../src/protocol.ts';
 import type { TestNode } from './raft-node.ts';
 
 export class FullHistory {

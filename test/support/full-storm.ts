@@ -5,11 +5,11 @@
  */
 import { assert, at } from '../../src/base/assert.ts';
 import { hashWords } from '../../src/base/digest.ts';
-import type { Answer, NodeId } from '../../src/protocol.ts';
 import type { ReadWay, Request, Result } from '../../src/consensus/log/command.ts';
+import type { ConsensusSettings } from '../../src/consensus/log/settings.ts';
+import type { Answer, NodeId } from '../../src/protocol.ts';
 import type { Message } from '../../src/systems/raft/node/messages.ts';
 import type { Rules } from '../../src/systems/raft/node/rules.ts';
-import type { ConsensusSettings } from '../../src/consensus/log/settings.ts';
 import { FullHistory } from './full-history.ts';
 import { TestNode } from './raft-node.ts';
 

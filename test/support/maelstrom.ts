@@ -1,13 +1,13 @@
 /** Runs programs as the nodes of a Maelstrom cluster. */
 import { fileURLToPath } from 'node:url';
 import { loadProgram } from '../../src/loading/programs.ts';
+import { drawCase } from '../../src/run/plans/swarm.ts';
 import type { Outcome, Watcher } from '../../src/run/run.ts';
 import { run } from '../../src/run/run.ts';
-import { drawCase } from '../../src/run/plans/swarm.ts';
+import type { FixedValues, System } from '../../src/system-interface/system.ts';
 import { maelstromSystem } from '../../src/systems/maelstrom/system.ts';
 import type { NemesisName } from '../../src/systems/maelstrom/vocabulary.ts';
 import type { WorkloadName } from '../../src/systems/maelstrom/workloads/workload-names.ts';
-import type { FixedValues, System } from '../../src/system-interface/system.ts';
 import { written } from './javascript-program.ts';
 
 export interface MaelstromRun {

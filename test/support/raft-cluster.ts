@@ -2,10 +2,12 @@
  * Several Raft nodes on the bench, and what tests of snapshots, membership, clients and transfers say to single ones.
  */
 import { assert, at, present } from '../../src/base/assert.ts';
-import type { Answer, NodeId, RequestId } from '../../src/protocol.ts';
 import type { Command, ReadWay, Request, Result } from '../../src/consensus/log/command.ts';
 import type { Configuration } from '../../src/consensus/log/configuration.ts';
 import { createEntry, type Entry } from '../../src/consensus/log/entry.ts';
+import { defaultSettings } from '../../src/consensus/log/settings.ts';
+import type { Piece, Snapshot } from '../../src/consensus/log/snapshot.ts';
+import type { Answer, NodeId, RequestId } from '../../src/protocol.ts';
 import type { JournalRecord } from '../../src/systems/raft/node/journal.ts';
 import type {
   AppendEntriesReply,
@@ -14,8 +16,6 @@ import type {
   Message,
 } from '../../src/systems/raft/node/messages.ts';
 import { rules } from '../../src/systems/raft/node/rules.ts';
-import { defaultSettings } from '../../src/consensus/log/settings.ts';
-import type { Piece, Snapshot } from '../../src/consensus/log/snapshot.ts';
 import type { LogIndex, Term } from '../../src/systems/raft/node/state.ts';
 import { StateMachine } from '../../src/systems/raft/node/state-machine.ts';
 import { deepFreeze, deliverAll, leader, matched, type NodeOptions, TestNode } from './raft-node.ts';

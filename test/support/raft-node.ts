@@ -4,9 +4,10 @@
  * leaves the node is frozen deeply, so a node that changes a message, an entry or an effect throws.
  */
 import { assert, present } from '../../src/base/assert.ts';
-import type { Answer, Effect, NodeEvent, NodeId, Protocol, RequestId } from '../../src/protocol.ts';
 import type { Result } from '../../src/consensus/log/command.ts';
 import { createEntry, type Entry } from '../../src/consensus/log/entry.ts';
+import { defaultSettings, type ConsensusSettings } from '../../src/consensus/log/settings.ts';
+import type { Answer, Effect, NodeEvent, NodeId, Protocol, RequestId } from '../../src/protocol.ts';
 import type { JournalRecord } from '../../src/systems/raft/node/journal.ts';
 import type {
   AppendEntries,
@@ -18,7 +19,6 @@ import type {
 } from '../../src/systems/raft/node/messages.ts';
 import { createRaft } from '../../src/systems/raft/node/node.ts';
 import { rules, type Rules } from '../../src/systems/raft/node/rules.ts';
-import { defaultSettings, type ConsensusSettings } from '../../src/consensus/log/settings.ts';
 import type { LogIndex, Progress, Raft, RaftState, Signal, Term } from '../../src/systems/raft/node/state.ts';
 
 export interface Sent {

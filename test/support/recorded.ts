@@ -2,8 +2,8 @@
 import { present } from '../../src/base/assert.ts';
 import type { Case } from '../../src/run/cases/case-type.ts';
 import { findProfile } from '../../src/run/plans/profile.ts';
-import { type Outcome, run } from '../../src/run/run.ts';
 import { drawCase } from '../../src/run/plans/swarm.ts';
+import { type Outcome, run } from '../../src/run/run.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 
 export function raftSeed(profile: string, seed: number, mutant?: string): Case {

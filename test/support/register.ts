@@ -3,10 +3,10 @@
  */
 import type { Fault, Plan } from '../../src/kernel/plan.ts';
 import type { Case, ChoiceTable } from '../../src/run/cases/case-type.ts';
-import { type Outcome, run } from '../../src/run/run.ts';
 import { drawCase } from '../../src/run/plans/swarm.ts';
-import { registerSystem } from '../../src/systems/register/system.ts';
+import { type Outcome, run } from '../../src/run/run.ts';
 import type { Profile } from '../../src/system-interface/system.ts';
+import { registerSystem } from '../../src/systems/register/system.ts';
 import { chronicler, fixed } from './puppet.ts';
 
 /** Three nodes that forward, two clients each way, messages of 500 us, syncs of 2 ms; 100 ms of chaos. */

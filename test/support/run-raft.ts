@@ -3,6 +3,7 @@
  * observer tells the truth, that the checkers keep silent on correct Raft, and that they speak up on a broken one.
  */
 import { Stream } from '../../src/base/random.ts';
+import { defaultSettings } from '../../src/consensus/log/settings.ts';
 import { inspect } from '../../src/facts/inspect.ts';
 import { drive } from '../../src/kernel/drive.ts';
 import type { Observer } from '../../src/kernel/observer.ts';
@@ -11,12 +12,11 @@ import { SeededChoices } from '../../src/kernel/seeded-choices.ts';
 import { Simulator } from '../../src/kernel/simulator.ts';
 import type { ClientScript } from '../../src/kernel/workload.ts';
 import type { Protocol } from '../../src/protocol.ts';
+import type { Inspection } from '../../src/system-interface/system.ts';
 import { createRaft } from '../../src/systems/raft/node/node.ts';
 import { rules } from '../../src/systems/raft/node/rules.ts';
-import { defaultSettings } from '../../src/consensus/log/settings.ts';
 import type { Raft } from '../../src/systems/raft/node/state.ts';
 import { raftContract } from '../../src/systems/raft/raft-contract.ts';
-import type { Inspection } from '../../src/system-interface/system.ts';
 
 const CHAOS_US = 4_000_000;
 

@@ -2,8 +2,8 @@
 
 import { present } from '../../src/base/assert.ts';
 import { formatCase } from '../../src/run/cases/case.ts';
-import { run } from '../../src/run/run.ts';
 import { drawCase } from '../../src/run/plans/swarm.ts';
+import { run } from '../../src/run/run.ts';
 import { raftSystem } from '../../src/systems/raft/system.ts';
 
 export const MUTANT = 'no-uptodate';

@@ -1,8 +1,8 @@
 // The small Raft as a system under test.
 
+import { type ConsensusSystem, defineConsensusSystem } from '../../src/consensus/define.ts';
 import type { NodeContract } from '../../src/facts/contract.ts';
 import type { NodeEvent } from '../../src/protocol.ts';
-import { type ConsensusSystem, defineConsensusSystem } from '../../src/consensus/define.ts';
 import type { System } from '../../src/system-interface/system.ts';
 import { type Command, type Message, type Small, smallContract, smallRaft } from './small-raft.ts';
 

@@ -6,12 +6,12 @@ import { sizeOf } from '../../src/debug/shrink/measure.ts';
 import { shrinkCase } from '../../src/debug/shrink/shrink-case.ts';
 import { parseCase } from '../../src/run/cases/case.ts';
 import { findProfile } from '../../src/run/plans/profile.ts';
-import { run } from '../../src/run/run.ts';
 import { drawPlan } from '../../src/run/plans/swarm.ts';
+import { run } from '../../src/run/run.ts';
 import { meant } from '../../src/run/target.ts';
 import { planCase, runPlan, type TestPlan } from '../../src/run/test-plan.ts';
-import { raftSystem } from '../../src/systems/raft/system.ts';
 import type { System } from '../../src/system-interface/system.ts';
+import { raftSystem } from '../../src/systems/raft/system.ts';
 import { plan, type PlanOptions } from '../../src/testing/fast-check.ts';
 
 const BROKEN: PlanOptions = { profile: 'crashes', mutant: 'vote-not-persisted' };

@@ -1,7 +1,7 @@
 /** Chooses where the seeds of a campaign run, and in which batches. */
 import { swarmOptions } from '../../loading/run-options.ts';
-import { BatchSize } from '../workers/batch-size.ts';
 import { type BatchTask, runBatch, type SeedPool, SEEDS, type SeedSpec } from '../workers/batch.ts';
+import { BatchSize } from '../workers/batch-size.ts';
 import { WorkerPool } from '../workers/pool.ts';
 import type { CampaignContext } from './context.ts';
 import type { CampaignRequest, CampaignSubject } from './request.ts';

@@ -3,8 +3,8 @@
  * names of their files.
  */
 import { basename } from 'node:path';
-import type { System } from '../../system-interface/system.ts';
 import { MAELSTROM } from '../../io/input-files.ts';
+import type { System } from '../../system-interface/system.ts';
 
 /** Returns the file name of the program that `--system` names, or undefined if it names something else. */
 export function programFileOf(given: string | undefined): string | undefined {

@@ -6,9 +6,9 @@
  */
 import { assert } from '../../base/assert.ts';
 import { Stream } from '../../base/random.ts';
+import { reaches } from '../../facts/severity.ts';
 import type { Plan } from '../../kernel/plan.ts';
 import type { StopAt } from '../../run/cases/case-type.ts';
-import { reaches } from '../../facts/severity.ts';
 import { drawPlan, fixPlan, type SwarmOptions } from '../../run/plans/swarm.ts';
 import type { Profile, System, SystemSwarm } from '../../system-interface/system.ts';
 import type { Coverage } from '../results/coverage.ts';

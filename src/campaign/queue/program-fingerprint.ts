@@ -4,8 +4,8 @@
  */
 import { Digest } from '../../base/digest.ts';
 import { programVersion } from '../../run/version.ts';
-import { systems } from '../../systems/registry.ts';
 import { variantsOf } from '../../system-interface/variants.ts';
+import { systems } from '../../systems/registry.ts';
 import { runBatch } from '../workers/batch.ts';
 
 /**

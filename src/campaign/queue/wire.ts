@@ -13,8 +13,8 @@ import { findProfile } from '../../run/plans/profile.ts';
 import { UNDECIDED } from '../../run/plans/swarm.ts';
 import { findVariant } from '../../system-interface/variants.ts';
 import { findSystem, systems } from '../../systems/registry.ts';
-import { violationSchema } from '../results/fold-schema.ts';
 import type { SeedResult } from '../results/fold.ts';
+import { violationSchema } from '../results/fold-schema.ts';
 import type { BatchResult, BatchTask, SeedSpec } from '../workers/batch.ts';
 
 /** The maximum number of seeds in a job, which is also the largest batch size. */

@@ -1,10 +1,10 @@
 /** The result of `mutants`, as `--json` prints it and `mutants.json` contains it. */
 import { z } from 'zod';
 import type { CheckerClass } from '../../facts/checker.ts';
-import { mutantFiguresSchema } from '../mutants/kill-figures.ts';
 import { parseDocument } from '../../run/cases/problems.ts';
 import type { DocumentOf } from '../../system-interface/parse.ts';
 import type { Parsed } from '../../system-interface/system.ts';
+import { mutantFiguresSchema } from '../mutants/kill-figures.ts';
 
 export type MutantsResult = DocumentOf<typeof mutantsSchema>;
 export type MutantResult = MutantsResult['mutants'][number];

@@ -4,8 +4,8 @@
  * and the checker that compares log positions both report a stale read.
  */
 import type { Violation } from '../../facts/checker.ts';
-import type { StopAt } from '../../run/cases/case-type.ts';
 import { reaches } from '../../facts/severity.ts';
+import type { StopAt } from '../../run/cases/case-type.ts';
 import { meant } from '../../run/target.ts';
 
 /**

@@ -4,8 +4,8 @@
  */
 import type { Violation } from '../../facts/checker.ts';
 import type { DocumentOf } from '../../system-interface/parse.ts';
-import type { CoverageFigures } from './fold-schema.ts';
 import type { CampaignFold } from './fold.ts';
+import type { CoverageFigures } from './fold-schema.ts';
 import type { summarySchema } from './record.ts';
 
 export type CampaignSummary = DocumentOf<typeof summarySchema>;

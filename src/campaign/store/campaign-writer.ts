@@ -3,11 +3,11 @@
  * another process continues the campaign, this writer fails at its next write, and stops.
  */
 import { printable } from '../../base/printable.ts';
-import type { CampaignFold, SeedResult } from '../results/fold.ts';
-import type { FoldState } from '../results/fold-schema.ts';
-import type { KeptPlan } from '../guidance/corpus.ts';
 import { failure } from '../../io/exit.ts';
 import { shown } from '../../io/invocation.ts';
+import type { KeptPlan } from '../guidance/corpus.ts';
+import type { CampaignFold, SeedResult } from '../results/fold.ts';
+import type { FoldState } from '../results/fold-schema.ts';
 import type { Database, Value } from './database.ts';
 import { packSituations, type Situations } from './situations.ts';
 import type { StoredShrunk } from './stored-campaign.ts';

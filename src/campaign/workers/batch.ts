@@ -4,11 +4,11 @@
  */
 import { assert, at } from '../../base/assert.ts';
 import type { CheckerClass } from '../../facts/checker.ts';
+import { reaches } from '../../facts/severity.ts';
 import { reasonOf } from '../../io/exit.ts';
 import type { Plan } from '../../kernel/plan.ts';
 import type { SystemSource } from '../../loading/systems.ts';
 import type { Case, StopAt } from '../../run/cases/case-type.ts';
-import { reaches } from '../../facts/severity.ts';
 import { findProfile } from '../../run/plans/profile.ts';
 import { caseOf, drawCase, type SwarmOptions } from '../../run/plans/swarm.ts';
 import { run } from '../../run/run.ts';

@@ -1,6 +1,5 @@
 /** The options of `bisect`. */
 import type { Options } from 'yargs';
-import { MOST_POINTS, MOST_RUNS } from '../runs/bisect-request.ts';
 import { givenJson } from '../../io/case-json.ts';
 import { defineCommand } from '../command.ts';
 import {
@@ -13,6 +12,7 @@ import {
   systemOption,
   wholeNumber,
 } from '../options/options.ts';
+import { MOST_POINTS, MOST_RUNS } from '../runs/bisect-request.ts';
 
 const DEFAULT_RUNS = 100;
 const DEFAULT_POINTS = 24;

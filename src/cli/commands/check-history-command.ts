@@ -4,11 +4,11 @@ import { printable } from '../../base/printable.ts';
 import { FORMAT_NAMES } from '../../history/formats/format-names.ts';
 import { DEFAULT_BOUNDS } from '../../history/judge/judge.ts';
 import type { Value } from '../../history/judge/models.ts';
-import { HISTORY_LEVELS, HISTORY_MODELS, type HistoryModelName } from '../../history/verdicts/model-names.ts';
 import type { Initial } from '../../history/verdicts/judged-history.ts';
-import { defineCommand } from '../command.ts';
+import { HISTORY_LEVELS, HISTORY_MODELS, type HistoryModelName } from '../../history/verdicts/model-names.ts';
 import { usageError } from '../../io/exit.ts';
 import { isScript } from '../../io/input-files.ts';
+import { defineCommand } from '../command.ts';
 import { commonOptions, oneOf, optional, outputOf, wholeNumber } from '../options/options.ts';
 
 const MEGABYTE = 1024 * 1024;

@@ -1,7 +1,7 @@
 /** The options of `init`. */
 import type { Options } from 'yargs';
-import { defineCommand } from '../command.ts';
 import { usageError } from '../../io/exit.ts';
+import { defineCommand } from '../command.ts';
 import { type InitRequest, LANGUAGES } from '../libraries/init.ts';
 import { commonOptions, oneOf, outputOf } from '../options/options.ts';
 

@@ -1,7 +1,7 @@
 /** The options of `scenario list` and `scenario run`. */
 import type { Options } from 'yargs';
-import { defineCommand } from '../command.ts';
 import { isScript, refuseMissing } from '../../io/input-files.ts';
+import { defineCommand } from '../command.ts';
 import { commonOptions, outputOf, reporterOptions, reportingOutputOf } from '../options/options.ts';
 
 const runOptions = {

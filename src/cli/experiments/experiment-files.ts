@@ -2,11 +2,11 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { printable } from '../../base/printable.ts';
+import { usageError } from '../../io/exit.ts';
+import { tryWrite } from '../../io/whole-file.ts';
 import type { Presentation } from '../../report/experiments/presentation.ts';
 import { csvText, experimentPage } from '../../report/experiments/render.ts';
-import { usageError } from '../../io/exit.ts';
 import type { ExperimentRequest } from './experiment-request.ts';
-import { tryWrite } from '../../io/whole-file.ts';
 
 export interface Written {
   /** The written files in order. */

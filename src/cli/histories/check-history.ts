@@ -4,11 +4,11 @@
 import { getHeapStatistics } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import { printable } from '../../base/printable.ts';
-import { packageUrl } from '../../io/package-files.ts';
-import { historyText } from '../../report/history-text.ts';
 import { WhitewaterError, EXIT, type ExitCode } from '../../io/exit.ts';
+import { packageUrl } from '../../io/package-files.ts';
 import { historyFileAt, sizeOf } from '../../loading/histories/history-files.ts';
 import { type FileOutcome, type FileRequest, judgeFile } from '../../loading/histories/judge-file.ts';
+import { historyText } from '../../report/history-text.ts';
 import { textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
 

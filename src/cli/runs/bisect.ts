@@ -5,15 +5,15 @@
  */
 import { existsSync } from 'node:fs';
 import { printable } from '../../base/printable.ts';
+import { wilson } from '../../base/statistics.ts';
 import { BatchSize } from '../../campaign/workers/batch-size.ts';
 import { CASES } from '../../campaign/workers/case-trials.ts';
 import { runAll } from '../../campaign/workers/run-all.ts';
 import { BisectPlan } from '../../debug/bisect/bisect-plan.ts';
 import type { BisectPoint, BisectResult } from '../../debug/bisect/bisect-result.ts';
 import { continuations } from '../../debug/bisect/continuations.ts';
-import { wilson } from '../../base/statistics.ts';
-import { probabilityOf, type Tally } from '../../debug/bisect/tally.ts';
 import { inevitableFrom, jumpOf } from '../../debug/bisect/rise.ts';
+import { probabilityOf, type Tally } from '../../debug/bisect/tally.ts';
 import type { Violation } from '../../facts/checker.ts';
 import { EXIT, type ExitCode, usageError } from '../../io/exit.ts';
 import { flag, shown } from '../../io/invocation.ts';

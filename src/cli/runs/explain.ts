@@ -4,16 +4,16 @@
  */
 import { printable } from '../../base/printable.ts';
 import { subjectName } from '../../campaign/engine/subject-name.ts';
-import type { ExplainResult } from '../../debug/explain/explain-result.ts';
 import { explain as explainFound } from '../../debug/explain/explain.ts';
+import type { ExplainResult } from '../../debug/explain/explain-result.ts';
 import { MOST_SUMMARIZED } from '../../debug/explain/summary.ts';
 import { EXIT, type ExitCode } from '../../io/exit.ts';
 import { flag } from '../../io/invocation.ts';
 import { trapped } from '../../io/trap.ts';
 import { runUserCode } from '../../loading/whole-process.ts';
 import { explainText } from '../../report/runs/explain-text.ts';
-import { summaryOf } from '../../report/runs/story-summary.ts';
 import { hasNews, storyOf } from '../../report/runs/story.ts';
+import { summaryOf } from '../../report/runs/story-summary.ts';
 import { run } from '../../run/run.ts';
 import { findTarget } from '../../run/target.ts';
 import { commandLine } from '../terminal/invocation.ts';

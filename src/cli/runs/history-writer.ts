@@ -4,12 +4,12 @@ import { assert, present } from '../../base/assert.ts';
 import { printable } from '../../base/printable.ts';
 import { historyLines } from '../../history/formats/json-writer.ts';
 import { inLanes } from '../../history/formats/lanes.ts';
-import type { Moment } from '../../kernel/observer.ts';
-import type { WrittenHistory } from '../../run/replay-result.ts';
-import type { ClientsWatch, System } from '../../system-interface/system.ts';
 import { failure, usageError } from '../../io/exit.ts';
 import { shown } from '../../io/invocation.ts';
 import { tryWrite } from '../../io/whole-file.ts';
+import type { Moment } from '../../kernel/observer.ts';
+import type { WrittenHistory } from '../../run/replay-result.ts';
+import type { ClientsWatch, System } from '../../system-interface/system.ts';
 
 /** Checks the options before the run. `caseFile` is the file of the case, if there is one. */
 export function checkHistoryFile(file: string, caseFile: string | undefined, system: System): void {

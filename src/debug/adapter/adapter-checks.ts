@@ -3,20 +3,20 @@
  * adapters often have, and says what to do about it.
  */
 import { isPlain } from '../../base/equal.ts';
+import { typedSettings } from '../../consensus/plans/parse.ts';
 import type { Violation } from '../../facts/checker.ts';
 import type { Observer } from '../../kernel/observer.ts';
 import type { Effect, NodeId } from '../../protocol.ts';
+import type { Case } from '../../run/cases/case-type.ts';
 import { findProfile } from '../../run/plans/profile.ts';
-import { type Outcome, run, type Watcher } from '../../run/run.ts';
 import { drawCase } from '../../run/plans/swarm.ts';
+import { type Outcome, run, type Watcher } from '../../run/run.ts';
 import { EndlessLoop } from '../../run/time-limit.ts';
 import { verify } from '../../run/verify.ts';
+import type { System } from '../../system-interface/system.ts';
 import { HostedNode } from '../../systems/library/host/hosted-node.ts';
 import { ContractError } from '../../systems/library/host/proposals.ts';
 import { librarySettings } from '../../systems/library/settings.ts';
-import type { System } from '../../system-interface/system.ts';
-import { typedSettings } from '../../consensus/plans/parse.ts';
-import type { Case } from '../../run/cases/case-type.ts';
 import { LonelyNode } from './lonely-node.ts';
 
 export interface AdapterCheck {

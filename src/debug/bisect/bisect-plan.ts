@@ -4,8 +4,8 @@
  * interval is a single event or all points are used. The caller runs the continuations.
  */
 import { assert } from '../../base/assert.ts';
-import type { Tally } from './tally.ts';
 import { lengthOf, steepest } from './rise.ts';
+import type { Tally } from './tally.ts';
 
 /** The grid gets this many tenths of all points, but at least `LEAST_GRID` points if there are so many. */
 const GRID_TENTHS = 4;

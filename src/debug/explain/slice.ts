@@ -11,9 +11,9 @@ import type { CutWatch } from './cut-watch.ts';
 import { lossesOf } from './losses.ts';
 import { eventItem, type Item, standingItems } from './origins.ts';
 import { pruned } from './prune.ts';
+import { causesOf, onlySome, type ShownStep, withLosses } from './shown-steps.ts';
 import { kindOf, type StepKind } from './step-kind.ts';
 import { summarized } from './summary.ts';
-import { causesOf, onlySome, type ShownStep, withLosses } from './shown-steps.ts';
 import type { Loss, TraceIndex } from './trace-index.ts';
 
 export interface SliceStep {

@@ -2,6 +2,9 @@
  * Converts the options of a scenario's cluster into a plan. Times are in milliseconds in the options, and in
  * microseconds in the plan.
  */
+import type { Command } from '../../consensus/log/command.ts';
+import { ascending, type Configuration } from '../../consensus/log/configuration.ts';
+import { defaultSettings, type ConsensusSettings } from '../../consensus/log/settings.ts';
 import {
   type ClockSettings,
   type DiskSettings,
@@ -17,9 +20,6 @@ import {
 import type { NodeId } from '../../protocol.ts';
 import { parseCase } from '../../run/cases/case.ts';
 import { programVersion } from '../../run/version.ts';
-import type { Command } from '../../consensus/log/command.ts';
-import { ascending, type Configuration } from '../../consensus/log/configuration.ts';
-import { defaultSettings, type ConsensusSettings } from '../../consensus/log/settings.ts';
 import type { Term } from '../../systems/raft/node/state.ts';
 import { raftSystem } from '../../systems/raft/system.ts';
 import type { Decisions } from './script.ts';

@@ -2,7 +2,6 @@
  * Creates the requests of a script: commands for the replicated key-value store, sessions, reads that do not
  * go through the log, and requests of an operator.
  */
-import type { NodeId } from '../../protocol.ts';
 import type {
   InSession,
   Operation,
@@ -13,8 +12,9 @@ import type {
   SessionId,
 } from '../../consensus/log/command.ts';
 import { ascending } from '../../consensus/log/configuration.ts';
-import type { LogIndex } from '../../systems/raft/node/state.ts';
 import type { Value } from '../../consensus/log/value.ts';
+import type { NodeId } from '../../protocol.ts';
+import type { LogIndex } from '../../systems/raft/node/state.ts';
 
 /** One type of operator request. */
 type Asked<Type extends OperatorRequest['type']> = OperatorRequest & { readonly type: Type };

@@ -3,16 +3,16 @@
  * entries, and the answers to requests.
  */
 import { assert, present } from '../../base/assert.ts';
-import type { Moment, Observer } from '../../kernel/observer.ts';
-import type { Answer, NodeId, RequestId } from '../../protocol.ts';
 import type { Result } from '../../consensus/log/command.ts';
 import type { Configuration } from '../../consensus/log/configuration.ts';
 import type { Entry } from '../../consensus/log/entry.ts';
-import { type JournalRecord, recover } from '../../systems/raft/node/journal.ts';
 import type { Log } from '../../consensus/log/log.ts';
 import type { Snapshot } from '../../consensus/log/snapshot.ts';
-import type { LogIndex, Raft, RaftState, Term } from '../../systems/raft/node/state.ts';
+import type { Moment, Observer } from '../../kernel/observer.ts';
+import type { Answer, NodeId, RequestId } from '../../protocol.ts';
 import type { Inspection } from '../../system-interface/system.ts';
+import { type JournalRecord, recover } from '../../systems/raft/node/journal.ts';
+import type { LogIndex, Raft, RaftState, Term } from '../../systems/raft/node/state.ts';
 
 /** An entry, and the first node that applied it. */
 interface Applied {

@@ -2,8 +2,8 @@
  * Finds entries that a node has applied although other entries are at their indexes at the end. They show the
  * damage that a broken rule has caused.
  */
-import type { NodeId } from '../../protocol.ts';
 import type { Command } from '../../consensus/log/command.ts';
+import type { NodeId } from '../../protocol.ts';
 import type { LogIndex, Term } from '../../systems/raft/node/state.ts';
 import type { Observed } from './observed.ts';
 

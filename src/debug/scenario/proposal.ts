@@ -1,8 +1,8 @@
 /**
  * A request of a script, and its result.
  */
-import type { Answer, NodeId } from '../../protocol.ts';
 import type { Request, Result } from '../../consensus/log/command.ts';
+import type { Answer, NodeId } from '../../protocol.ts';
 
 /** The result of a request, as far as it is known. */
 export interface Proposal {

@@ -2,9 +2,9 @@
  * Remembers the requests of a script. If a condition does not come true in time, its message can then name
  * the request that was refused.
  */
-import type { Answer, NodeId } from '../../protocol.ts';
 import { describeCommand } from '../../consensus/describe/commands.ts';
 import type { Request, Result } from '../../consensus/log/command.ts';
+import type { Answer, NodeId } from '../../protocol.ts';
 import { type Proposal, proposalAnswered } from './proposal.ts';
 
 interface Asked {

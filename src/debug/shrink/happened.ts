@@ -2,6 +2,7 @@
  * Records a run as a list of individual incidents with their times: client requests, triggered faults, timers
  * that fired, and random decisions that differ from the `still` fallback.
  */
+import { reaches } from '../../facts/severity.ts';
 import { CalmChoices } from '../../kernel/calm-choices.ts';
 import { PROBE } from '../../kernel/clients.ts';
 import { deviationsOf } from '../../kernel/deviations.ts';
@@ -11,7 +12,6 @@ import type { Fault, FaultAction, Json, Target } from '../../kernel/plan.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import type { Case } from '../../run/cases/case-type.ts';
 import { retarget } from '../../run/plans/fault-targets.ts';
-import { reaches } from '../../facts/severity.ts';
 import { makeChoices, prepare } from '../../run/run.ts';
 import type { System } from '../../system-interface/system.ts';
 

@@ -15,8 +15,8 @@ import type {
   SnapshotState,
 } from '../contract.ts';
 import type { Facts } from '../facts.ts';
-import type { ConfigurationView, NodeView, Role, SnapshotView } from '../views.ts';
 import { isSameConfiguration } from '../quorum.ts';
+import type { ConfigurationView, NodeView, Role, SnapshotView } from '../views.ts';
 import { FollowersMirror } from './followers-mirror.ts';
 import type { JournalMirror } from './journal-mirror.ts';
 import { LogMirror, placed } from './log-mirror.ts';

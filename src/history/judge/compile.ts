@@ -6,10 +6,10 @@
 import { at } from '../../base/assert.ts';
 import { int, type Ints, ints } from '../../base/ints.ts';
 import { getOrAdd } from '../../base/maps.ts';
+import { type CompiledModel, NONE } from './compiled-model.ts';
 import { knowledgeOf } from './guards.ts';
 import type { Operation } from './history.ts';
 import { canonicalText, identityOf } from './identity.ts';
-import { type CompiledModel, NONE } from './compiled-model.ts';
 import { type Guard, type Identity, IMPOSSIBLE, type Model } from './model.ts';
 
 /** The value of `needs` for operations without a guard. */

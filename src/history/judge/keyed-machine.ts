@@ -6,8 +6,8 @@ import { at } from '../../base/assert.ts';
 import { int, type Ints } from '../../base/ints.ts';
 import { addTo, getOrAdd } from '../../base/maps.ts';
 import { compile, type Compiled } from './compile.ts';
-import type { Operation } from './history.ts';
 import { type CompiledModel, NONE } from './compiled-model.ts';
+import type { Operation } from './history.ts';
 import { type Model, modelOfKey } from './model.ts';
 
 /** Compiles operations on all keys into one machine. The model does not have to support keys. */

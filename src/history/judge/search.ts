@@ -13,8 +13,8 @@
  */
 import { at } from '../../base/assert.ts';
 import { int } from '../../base/ints.ts';
-import { Course, type Mark } from './course.ts';
 import { type CompiledModel, NONE } from './compiled-model.ts';
+import { Course, type Mark } from './course.ts';
 import { OPTIONAL } from './open-operations.ts';
 import type { Bounds, Problem } from './problem.ts';
 import { Twins } from './twins.ts';

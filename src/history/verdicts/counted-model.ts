@@ -5,8 +5,8 @@ import { type KeyPart, keyParts } from '../formats/key-parts.ts';
 import { describeRequest } from '../machines/request.ts';
 import type { Finding, Workload } from '../workloads/workload.ts';
 import { foreignOperation } from './foreign-operation.ts';
-import type { HistoryLevel } from './model-names.ts';
 import type { HistoryModel } from './judged-history.ts';
+import type { HistoryLevel } from './model-names.ts';
 import { type Judged, okVerdict, type ShownOperation, shownOperation, spansOf, unknownVerdict } from './verdict.ts';
 
 /** The maximum number of findings that are shown. */

@@ -10,10 +10,10 @@ import { queue, totalQueue } from '../workloads/queues.ts';
 import { set, setFull } from '../workloads/sets.ts';
 import { uniqueIds } from '../workloads/unique-ids.ts';
 import { countedModel } from './counted-model.ts';
+import type { HistoryModel } from './judged-history.ts';
 import type { HistoryModelName } from './model-names.ts';
 import { registerModel } from './register-model.ts';
 import { searchedModel } from './searched-model.ts';
-import type { HistoryModel } from './judged-history.ts';
 import { transactionModel } from './transaction-model.ts';
 
 export const MODELS: { readonly [name in HistoryModelName]: HistoryModel } = {

@@ -7,9 +7,9 @@ import { type HistoryProblem, historyProblem } from '../formats/history-problem.
 import { type Keying, isCompareAndSet, keyingOf } from '../formats/keys.ts';
 import type { Recording } from '../formats/recording.ts';
 import { MODELS } from './history-models.ts';
+import type { HistoryModel, JudgeOptions } from './judged-history.ts';
 import { likelyModel } from './likely-model.ts';
 import type { HistoryLevel, HistoryModelName } from './model-names.ts';
-import type { HistoryModel, JudgeOptions } from './judged-history.ts';
 import type { Judged } from './verdict.ts';
 
 export interface JudgeRequest extends JudgeOptions {

@@ -1,8 +1,8 @@
 /**
  * Which of the unsynced records that survive a crash is lost all the same, although later ones are not. 0: none.
  */
-import { nth } from '../words.ts';
 import type { Ppm } from '../plan-parts.ts';
+import { nth } from '../words.ts';
 import type { Decision } from './decision.ts';
 import { wholeNumber } from './ranges.ts';
 

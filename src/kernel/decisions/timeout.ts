@@ -2,8 +2,8 @@
  * How long a timer runs, on the clock of its node. The protocol gives the range.
  */
 import type { Micros } from '../../protocol.ts';
-import { NEVER_US } from '../plan-parts.ts';
 import type { NodeTimer } from '../node-process.ts';
+import { NEVER_US } from '../plan-parts.ts';
 import { duration } from '../words.ts';
 import type { Decision } from './decision.ts';
 import { time } from './ranges.ts';

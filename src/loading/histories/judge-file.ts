@@ -9,12 +9,12 @@ import { type HistoryProblem, historyProblemText } from '../../history/formats/h
 import type { Recording } from '../../history/formats/recording.ts';
 import type { Bounds } from '../../history/judge/problem.ts';
 import { judgeRecording } from '../../history/verdicts/judge-recording.ts';
-import type { HistoryLevel, HistoryModelName } from '../../history/verdicts/model-names.ts';
 import type { HistoryModel, Initial } from '../../history/verdicts/judged-history.ts';
+import type { HistoryLevel, HistoryModelName } from '../../history/verdicts/model-names.ts';
 import type { HistoryResult, Span } from '../../history/verdicts/verdict.ts';
 import { WhitewaterError, type ExitCode, usageError } from '../../io/exit.ts';
-import { historyFileAt, readHistoryFile } from './history-files.ts';
 import { loadModel } from '../model-files.ts';
+import { historyFileAt, readHistoryFile } from './history-files.ts';
 
 export interface FileRequest {
   readonly file: string;

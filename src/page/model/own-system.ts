@@ -4,9 +4,9 @@
  */
 import type { RunView } from '../../report/recording/run-view.ts';
 import { run } from '../../run/run.ts';
-import { foreignLibrary } from '../../systems/library/binary/foreign-library.ts';
 import { wasmChannel } from '../../runtimes/wasi/wasm-library.ts';
 import type { System } from '../../system-interface/system.ts';
+import { foreignLibrary } from '../../systems/library/binary/foreign-library.ts';
 import { runModule } from './user-module.ts';
 
 export type OwnSystem =

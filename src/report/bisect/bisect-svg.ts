@@ -1,9 +1,9 @@
 /** The SVG plot of `bisect`: the probability of a violation over virtual time. */
 import type { BisectPoint, BisectResult } from '../../debug/bisect/bisect-result.ts';
-import { verdictSentences } from './bisect-text.ts';
-import { percent, percentRange } from '../terminal/percent.ts';
 import { lineChart } from '../svg/line-chart.ts';
+import { percent, percentRange } from '../terminal/percent.ts';
 import { counted, grouped } from '../terminal/table.ts';
+import { verdictSentences } from './bisect-text.ts';
 
 export function bisectSvg(result: BisectResult): string {
   const { points, jump, violation, system, mutant, runs } = result;

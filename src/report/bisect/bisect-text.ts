@@ -4,11 +4,11 @@
  */
 import { printable } from '../../base/printable.ts';
 import type { BisectJump, BisectPoint, BisectResult } from '../../debug/bisect/bisect-result.ts';
-import { bisectPlot } from './bisect-plot.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { percent, percentRange } from '../terminal/percent.ts';
 import { counted, grouped, table } from '../terminal/table.ts';
 import { indented, wrap } from '../terminal/wrap.ts';
+import { bisectPlot } from './bisect-plot.ts';
 
 export interface BisectTextOptions {
   /** The command that shows the state of the nodes after an event. */

@@ -8,6 +8,7 @@ import type {
   MutantResult,
   MutantsResult,
 } from '../../campaign/results/mutants-result.ts';
+import { counted, grouped } from '../terminal/table.ts';
 import {
   byArea,
   cellOf,
@@ -18,7 +19,6 @@ import {
   timeText,
   whatCameOf,
 } from './mutants-text.ts';
-import { counted, grouped } from '../terminal/table.ts';
 
 export function mutantsMarkdown(result: MutantsResult): string {
   const lines = [

@@ -1,7 +1,7 @@
 /** The result of `mutants` for a terminal. */
-import type { ControlResult, MutantResult, MutantsResult } from '../../campaign/results/mutants-result.ts';
 import type { ClassFigures } from '../../campaign/mutants/kill-figures.ts';
 import type { Spread } from '../../campaign/mutants/kill-figures.ts';
+import type { ControlResult, MutantResult, MutantsResult } from '../../campaign/results/mutants-result.ts';
 import { type Paint, PLAIN } from '../terminal/paint.ts';
 import { counted, grouped, table } from '../terminal/table.ts';
 import { wrap } from '../terminal/wrap.ts';

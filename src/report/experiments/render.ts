@@ -1,9 +1,9 @@
 /** Writes the result of an experiment as text for a terminal, as a page, and as CSV. */
-import { fittedTable } from '../terminal/fitted-table.ts';
 import { html } from '../html/markup.ts';
 import { htmlPage } from '../html/page.ts';
 import { badge, commandBlock, figure, htmlTable } from '../html/parts.ts';
 import { REPORT_STYLE } from '../html/report-style.ts';
+import { fittedTable } from '../terminal/fitted-table.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { wrap } from '../terminal/wrap.ts';
 import type { Cell, Presentation } from './presentation.ts';

@@ -1,7 +1,7 @@
 /** Parts that several pages use: tables, tiles with figures, commands, and links to runs. */
 import type { CheckerClass } from '../../facts/checker.ts';
-import { SEVERITIES } from '../terminal/severities.ts';
 import { NARROW_WIDTH, PICTURE_WIDTH } from '../svg/picture.ts';
+import { SEVERITIES } from '../terminal/severities.ts';
 import type { Column } from '../terminal/table.ts';
 import { copyButton } from './copy-button.ts';
 import { html, type Markup, type Part, trustedMarkup } from './markup.ts';

@@ -2,9 +2,9 @@
  * Describes faults, lost messages and crashes. The simulator causes them, so the words are the same for every system.
  */
 import { unreachable } from '../../base/assert.ts';
+import type { CrashDamage } from '../../kernel/disk.ts';
 import type { FaultWords } from '../../kernel/faults/fault-type.ts';
 import { type FaultTypes, typeOf } from '../../kernel/faults/fault-types.ts';
-import type { CrashDamage } from '../../kernel/disk.ts';
 import type { LossReason } from '../../kernel/network.ts';
 import type { DiskFailure } from '../../kernel/observer.ts';
 import type { FaultAction, Target } from '../../kernel/plan.ts';

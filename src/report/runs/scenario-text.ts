@@ -3,9 +3,9 @@
  * commands to try next.
  */
 import { printable } from '../../base/printable.ts';
+import { describeEntry } from '../../consensus/describe/commands.ts';
 import type { Overwritten } from '../../debug/scenario/overwritten.ts';
 import type { PlayedCluster, ScenarioResult, StoryLine } from '../../debug/scenario/result.ts';
-import { describeEntry } from '../../consensus/describe/commands.ts';
 import { listOf } from '../../system-interface/words.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { counted } from '../terminal/table.ts';

@@ -9,10 +9,10 @@ import { nth } from '../../kernel/words.ts';
 import type { Case } from '../../run/cases/case-type.ts';
 import type { System } from '../../system-interface/system.ts';
 import { type Advice, adviceLines } from '../terminal/advice.ts';
-import { describeFault } from './fault-words.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { counted, grouped, table } from '../terminal/table.ts';
 import { indented, wrap } from '../terminal/wrap.ts';
+import { describeFault } from './fault-words.ts';
 
 export interface ShrinkTextOptions {
   readonly system: System;

@@ -10,9 +10,9 @@ import type { Outcome } from '../../run/run.ts';
 import { meant } from '../../run/target.ts';
 import { enumerated } from '../../system-interface/words.ts';
 import { PLAIN } from '../terminal/paint.ts';
-import { violationLines } from './replay-text.ts';
 import { counted, grouped } from '../terminal/table.ts';
 import { wrap } from '../terminal/wrap.ts';
+import { violationLines } from './replay-text.ts';
 
 export interface SurvivalTextOptions {
   /** The file of the saved case, or null if it was not saved. */

@@ -8,9 +8,9 @@ import type { Violation } from '../../facts/checker.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { Micros } from '../../protocol.ts';
 import type { Narrator } from '../../system-interface/system.ts';
+import { wrap } from '../terminal/wrap.ts';
 import { Causes } from './timeline-causes.ts';
 import { type Line, describeEvent } from './timeline-lines.ts';
-import { wrap } from '../terminal/wrap.ts';
 
 /** Formats a text according to its role. It may add colours, but it must not change the text itself. */
 export type Paint = (look: 'time' | 'subject' | 'cause' | 'quiet' | 'violation', text: string) => string;

@@ -4,10 +4,10 @@
  * JSON (`cluster.fault`).
  */
 import { isPlain } from '../../base/equal.ts';
+import { parseCommand } from '../../consensus/plans/parse.ts';
 import type { Kept } from '../../kernel/faults/fault-type.ts';
 import { type FaultTypes, typeOf } from '../../kernel/faults/fault-types.ts';
 import type { FaultAction } from '../../kernel/plan.ts';
-import { parseCommand } from '../../consensus/plans/parse.ts';
 import { type FaultContext, wordsFor } from '../runs/fault-words.ts';
 import { call, capitalised } from './code.ts';
 import { commandCode, type Imports } from './command-code.ts';

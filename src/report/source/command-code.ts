@@ -2,6 +2,7 @@
  * Writes requests to Raft as function calls of a script, such as `put('x', 1)`.
  */
 import { unreachable } from '../../base/assert.ts';
+import type { Command, Request } from '../../consensus/log/command.ts';
 import {
   addLearner,
   addVoter,
@@ -19,7 +20,6 @@ import {
   takeSnapshot,
   transferLeadership,
 } from '../../debug/scenario/commands.ts';
-import type { Command, Request } from '../../consensus/log/command.ts';
 import { Code, flatLiteral } from './code.ts';
 
 /** A call of a function that the script imports. */

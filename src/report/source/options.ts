@@ -4,6 +4,8 @@
  * silently lost.
  */
 import { isEqual } from '../../base/equal.ts';
+import { defaultSettings, type ConsensusSettings } from '../../consensus/log/settings.ts';
+import { parseSettings } from '../../consensus/plans/parse.ts';
 import {
   type ClusterOptions,
   exactly,
@@ -15,8 +17,6 @@ import {
 import type { Decisions } from '../../debug/scenario/script.ts';
 import { type Latency, NEVER_US, type Plan } from '../../kernel/plan.ts';
 import type { NodeId } from '../../protocol.ts';
-import { defaultSettings, type ConsensusSettings } from '../../consensus/log/settings.ts';
-import { parseSettings } from '../../consensus/plans/parse.ts';
 import { parseJournal } from '../../systems/raft/written-journal.ts';
 
 export type WrittenOptions =

@@ -1,7 +1,7 @@
 /** Checks the names of messages in a case, such as `1>2/appendEntries/3` in a fault or an override. */
 import type { NodeId } from '../../protocol.ts';
-import type { System } from '../../system-interface/system.ts';
 import { suggestion } from '../../system-interface/nearest.ts';
+import type { System } from '../../system-interface/system.ts';
 
 /**
  * Returns what is wrong with a message name, or null if it is valid. The parts are passed as they were

@@ -5,6 +5,7 @@
  */
 import { driftPpm } from '../../kernel/faults/fields.ts';
 import type { Fault, Json, Plan, Target, When } from '../../kernel/plan.ts';
+import { suggestion } from '../../system-interface/nearest.ts';
 import { below, pathText } from '../../system-interface/parse.ts';
 import type { Parsed, Problem, System } from '../../system-interface/system.ts';
 import { findVariant, variantsOf } from '../../system-interface/variants.ts';
@@ -12,7 +13,6 @@ import { isNode, messageProblem, strangerProblem } from './case-messages.ts';
 import { overrideProblems } from './case-overrides.ts';
 import { LIMITS } from './case-schema.ts';
 import type { Case } from './case-type.ts';
-import { suggestion } from '../../system-interface/nearest.ts';
 import { problemsOf } from './problems.ts';
 
 const MOST_PROBLEMS = 20;

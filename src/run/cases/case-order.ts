@@ -5,8 +5,8 @@
  */
 import { memberAt } from '../../system-interface/parse.ts';
 import type { Parsed, System } from '../../system-interface/system.ts';
-import type { Case } from './case-type.ts';
 import { drawPlan } from '../plans/swarm.ts';
+import type { Case } from './case-type.ts';
 
 export function isRewritten(testCase: Case): boolean {
   return Object.keys(testCase)[0] !== 'formatVersion';

@@ -5,11 +5,11 @@
 import type { NameParts } from '../../kernel/decisions/decision.ts';
 import { exampleNames, readName } from '../../kernel/decisions/decisions.ts';
 import type { Json, Plan } from '../../kernel/plan.ts';
+import { suggestion } from '../../system-interface/nearest.ts';
 import { pathText } from '../../system-interface/parse.ts';
 import type { Problem, System } from '../../system-interface/system.ts';
 import { isNode, messageProblem, strangerProblem } from './case-messages.ts';
 import { LIMITS } from './case-schema.ts';
-import { suggestion } from '../../system-interface/nearest.ts';
 
 /** The first `most` problems. */
 export function overrideProblems(

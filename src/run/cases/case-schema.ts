@@ -6,8 +6,8 @@ import { z } from 'zod';
 import { at } from '../../base/assert.ts';
 import { type FaultTypes, faultTypes } from '../../kernel/faults/fault-types.ts';
 import { count, json, list, MAX_NODES, MAX_US, micros, name, node } from '../../kernel/faults/fields.ts';
-import type { Case } from './case-type.ts';
 import { suggestion } from '../../system-interface/nearest.ts';
+import type { Case } from './case-type.ts';
 
 /** The limits of a case. */
 export const LIMITS = {

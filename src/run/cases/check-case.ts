@@ -2,11 +2,11 @@
  * Checks that a value is a valid case, so that it can be run without further checks. Unknown members are
  * reported as problems, so that no part of a case is silently ignored.
  */
+import { suggestion } from '../../system-interface/nearest.ts';
 import type { Problem, System } from '../../system-interface/system.ts';
 import { nameProblems } from './case-names.ts';
 import { caseSchema, LIMITS } from './case-schema.ts';
 import type { Case } from './case-type.ts';
-import { suggestion } from '../../system-interface/nearest.ts';
 import { problemsOf } from './problems.ts';
 
 export type ParsedCase =

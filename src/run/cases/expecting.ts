@@ -1,6 +1,6 @@
 /** Records the expected result of a run in its case. */
-import type { Case } from './case-type.ts';
 import type { Outcome } from '../run.ts';
+import type { Case } from './case-type.ts';
 
 /**
  * Returns the case with the result of its run, so that a later replay can compare. A run with the verdict

@@ -1,10 +1,10 @@
 /** Describes problems of an input, and translates zod's issues for the person who wrote the file. */
 import type { z } from 'zod';
 import { printable } from '../../base/printable.ts';
+import { suggestion } from '../../system-interface/nearest.ts';
 import { memberAt, pathText, typeProblem } from '../../system-interface/parse.ts';
 import type { Parsed, Problem } from '../../system-interface/system.ts';
 import { enumerated } from '../../system-interface/words.ts';
-import { suggestion } from '../../system-interface/nearest.ts';
 
 /**
  * Converts a zod issue into problems. `input` is the value that was checked, and `base` is its path in the

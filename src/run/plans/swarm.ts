@@ -21,10 +21,10 @@ import type {
 import { LIMITS } from '../cases/case-schema.ts';
 import type { Case, StopAt } from '../cases/case-type.ts';
 import { checkCase } from '../cases/check-case.ts';
+import { programVersion } from '../version.ts';
 import { numberAt, paceWith, planWith, withDriftWithin, withSettings } from './fixed-values.ts';
 import { profileOfSeed } from './profile.ts';
 import { drawChaos } from './timed-faults.ts';
-import { programVersion } from '../version.ts';
 
 export interface SwarmOptions {
   readonly mutant?: string;

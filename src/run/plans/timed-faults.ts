@@ -3,9 +3,9 @@
  * which aim at moments of a protocol, are drawn by the system.
  */
 import type { Stream } from '../../base/random.ts';
-import type { TimedFault } from '../../kernel/plan.ts';
 import { faultTypes, type FaultTypes } from '../../kernel/faults/fault-types.ts';
 import { type FaultDrawSettings, randomParts } from '../../kernel/faults/random-parts.ts';
+import type { TimedFault } from '../../kernel/plan.ts';
 import type { Micros } from '../../protocol.ts';
 import type { Profile } from '../../system-interface/system.ts';
 

@@ -3,8 +3,8 @@
  * passes the records that were durable to the constructor.
  */
 import { assert } from '../../base/assert.ts';
-import { FileError, type FileRecord, type Files, type FileStat, type OpenFlags } from './files.ts';
 import { type FileNode, FileTree, type FolderNode, resize, type TreeNode, writeBytes } from './file-tree.ts';
+import { FileError, type FileRecord, type Files, type FileStat, type OpenFlags } from './files.ts';
 
 const firstDescriptor = 3;
 const fileSizeMaxBytes = 0x4000_0000;

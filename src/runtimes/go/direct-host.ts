@@ -4,8 +4,8 @@
  */
 import { FileError, type Files } from '../files/files.ts';
 import type { Machine } from '../program.ts';
-import { OPERATION, OUTCOME } from './patches/direct-calls.ts';
 import type { GoMemory } from './go-memory.ts';
+import { OPERATION, OUTCOME } from './patches/direct-calls.ts';
 import type { StandardInput } from './standard-input.ts';
 
 /** Where arguments are on the stack: the file, and then a slice. */

@@ -7,12 +7,12 @@
 import { present } from '../../base/assert.ts';
 import { Stream } from '../../base/random.ts';
 import type { Micros } from '../../protocol.ts';
-import { goProgram } from './go-program.ts';
-import type { Process, Program } from '../program.ts';
 import { type Answered, type Channel, LibraryFailure, LoadFailure } from '../binary-interface/channel.ts';
+import { EFFECT, EVENT, PLACE } from '../binary-interface/codes.ts';
 import { firstLines } from '../binary-interface/first-lines.ts';
 import { LIBRARY_EPOCH_NS, type MachineClock, type MachineOwner, VirtualMachine } from '../machine.ts';
-import { EFFECT, EVENT, PLACE } from '../binary-interface/codes.ts';
+import type { Process, Program } from '../program.ts';
+import { goProgram } from './go-program.ts';
 
 /** Before each request. */
 const LENGTH_BYTES = 4;

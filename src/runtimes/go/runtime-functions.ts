@@ -1,10 +1,10 @@
 /**
  * The functions that Go's runtime imports: the clock, timers, random bytes, error output, and the end of the program.
  */
-import { DIRECT_CALL } from './patches/direct-calls.ts';
 import { callDirectly, type DirectHost } from './direct-host.ts';
 import { fillRandomly } from './global.ts';
 import type { GoMemory } from './go-memory.ts';
+import { DIRECT_CALL } from './patches/direct-calls.ts';
 import type { Timers } from './timers.ts';
 import type { ImportedFunction } from './value-functions.ts';
 

@@ -4,8 +4,8 @@
  */
 import { packagePath } from '../../io/package-files.ts';
 import { type Answered, type Channel, LoadFailure } from '../binary-interface/channel.ts';
-import { Frames } from './frames.ts';
 import { startSubprocess, type Subprocess } from '../process/subprocess.ts';
+import { Frames } from './frames.ts';
 
 const SERVER = packagePath('dist/runtimes/shared-library/library-server.js');
 /**

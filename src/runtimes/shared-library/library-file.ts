@@ -1,7 +1,7 @@
 /** Opens the file of a library, which is a shared library or a WebAssembly module, and calls it in this process. */
 import { readFileSync } from 'node:fs';
-import { accelerated } from '../go/accelerated.ts';
 import type { Channel } from '../binary-interface/channel.ts';
+import { accelerated } from '../go/accelerated.ts';
 import { compiled, wasmChannel } from '../wasi/wasm-library.ts';
 import { loadSharedLibrary } from './shared-library.ts';
 

@@ -1,8 +1,8 @@
 /** An instance of a WebAssembly module, with a memory of its own. */
 import { type Answered, LibraryFailure, LoadFailure } from '../binary-interface/channel.ts';
+import { PLACE } from '../binary-interface/codes.ts';
 import { firstLines } from '../binary-interface/first-lines.ts';
 import { Wasi, WASI } from './wasi.ts';
-import { PLACE } from '../binary-interface/codes.ts';
 
 type Export = (...args: readonly number[]) => unknown;
 

@@ -5,10 +5,10 @@
  */
 import { present } from '../../base/assert.ts';
 import { type Answered, type Channel, LoadFailure } from '../binary-interface/channel.ts';
+import { EVENT, PLACE } from '../binary-interface/codes.ts';
 import { GoLibrary } from '../go/go-library.ts';
 import { WASI } from './wasi.ts';
 import { WasmInstance } from './wasm-instance.ts';
-import { EVENT, PLACE } from '../binary-interface/codes.ts';
 
 /** Throws a `LoadFailure` if the module can't be used. */
 export function wasmChannel(module: WebAssembly.Module): Channel {

@@ -5,8 +5,8 @@
 import { entriesOf, keysOf } from '../../base/objects.ts';
 import { type Feature, FEATURES, METHOD_EFFECTS, METHOD_EVENTS } from '../../runtimes/binary-interface/table.ts';
 import { nearest, suggestion } from '../../system-interface/nearest.ts';
-import type { LibraryFeature, LibraryHost, LibraryNode, RaftLibrary } from './library.ts';
 import { ContractError } from './host/proposals.ts';
+import type { LibraryFeature, LibraryHost, LibraryNode, RaftLibrary } from './library.ts';
 
 const MEMBERS: { readonly [member in keyof Required<RaftLibrary>]: true } = {
   name: true,

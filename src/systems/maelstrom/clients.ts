@@ -7,8 +7,8 @@
  */
 import type { ClientScript, Workload } from '../../kernel/workload.ts';
 import type { Parsed } from '../../system-interface/system.ts';
-import { parseMix } from './parse.ts';
 import { isObject, typeIn } from './node/protocol-message.ts';
+import { parseMix } from './parse.ts';
 import type { JsonObject, MaelstromSettings } from './vocabulary.ts';
 import type { MaelstromWorkload, RequestScript } from './workloads/workload.ts';
 import { WORKLOADS } from './workloads/workloads.ts';

@@ -2,9 +2,9 @@
 import type { Change } from '../../kernel/trace.ts';
 import type { FileRecord } from '../../runtimes/files/files.ts';
 import type { ChangeTeller, Narrator } from '../../system-interface/system.ts';
+import { isService } from './names.ts';
 import { exactJsonText } from './node/exact-json.ts';
 import { Memory } from './node/memory.ts';
-import { isService } from './names.ts';
 import { readMessage } from './node/protocol-message.ts';
 import type { JsonObject, Maelstrom, NodeMessage } from './vocabulary.ts';
 

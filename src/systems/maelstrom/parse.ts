@@ -6,8 +6,8 @@ import { parsedBy } from '../../system-interface/parse.ts';
 import type { Parsed } from '../../system-interface/system.ts';
 import { TOPOLOGIES } from './topology.ts';
 import { type ClientCommand, type JsonObject, type MaelstromSettings, NEMESES } from './vocabulary.ts';
-import { WORKLOAD_NAMES } from './workloads/workload-names.ts';
 import type { Mix } from './workloads/workload.ts';
+import { WORKLOAD_NAMES } from './workloads/workload-names.ts';
 
 const settings = z.strictObject({
   workloadName: z.enum(WORKLOAD_NAMES),

@@ -1,7 +1,7 @@
 /** The nodes of a cluster: those that run the program, and the one that stands for the services. */
 import { hashText } from '../../base/digest.ts';
-import type { Program } from '../../runtimes/program.ts';
 import type { Protocol } from '../../protocol.ts';
+import type { Program } from '../../runtimes/program.ts';
 import { ProgramNode } from './node/program-node.ts';
 import { ServiceNode } from './services/service-node.ts';
 import type { Maelstrom } from './vocabulary.ts';

@@ -4,14 +4,14 @@
  */
 import type { Plan } from '../../kernel/plan.ts';
 import type { Point } from '../../kernel/triggers.ts';
-import type { Program } from '../../runtimes/program.ts';
 import type { Effect, NodeId } from '../../protocol.ts';
+import type { Program } from '../../runtimes/program.ts';
 import { defineSystem, type System } from '../../system-interface/system.ts';
-import { maelstromWorkload } from './clients.ts';
 import { inspectMaelstrom, maelstromCheckers } from './checks/inspect.ts';
+import { maelstromWorkload } from './clients.ts';
 import { maelstromNarrator } from './narrate.ts';
-import { parseCommand, parseOperation, parseSettings } from './parse.ts';
 import { ProgramNode } from './node/program-node.ts';
+import { parseCommand, parseOperation, parseSettings } from './parse.ts';
 import { protocolOf } from './protocol.ts';
 import { maelstromProfiles, maelstromSwarm } from './swarm.ts';
 import type { Maelstrom, MaelstromSettings } from './vocabulary.ts';

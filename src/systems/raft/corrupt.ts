@@ -9,9 +9,9 @@
 import { at, unreachable } from '../../base/assert.ts';
 import type { Command } from '../../consensus/log/command.ts';
 import { createEntry, type Entry } from '../../consensus/log/entry.ts';
-import type { Checkpoint, JournalRecord } from './node/journal.ts';
 import type { Snapshot } from '../../consensus/log/snapshot.ts';
 import type { Value } from '../../consensus/log/value.ts';
+import type { Checkpoint, JournalRecord } from './node/journal.ts';
 
 /** See `System.corrupt`. */
 export function corruptRecord(record: JournalRecord, ordinal: number): JournalRecord | null {

@@ -3,9 +3,9 @@
  * between the two: "receives a vote from node 2 (term 3)".
  */
 import { unreachable } from '../../base/assert.ts';
-import type { NodeId } from '../../protocol.ts';
 import { describeCommand, describePieces } from '../../consensus/describe/commands.ts';
 import type { Entry } from '../../consensus/log/entry.ts';
+import type { NodeId } from '../../protocol.ts';
 import type {
   AppendEntries,
   AppendEntriesReply,

@@ -1,9 +1,9 @@
 /**
  * Describes the state of a Raft node in a few lines, for `replay --at`.
  */
+import { describePieces } from '../../consensus/describe/commands.ts';
 import { describeConfiguration, describeMembership, describeSnapshot } from '../../consensus/describe/words.ts';
 import { listOf } from '../../system-interface/words.ts';
-import { describePieces } from '../../consensus/describe/commands.ts';
 import type { PendingRead, Progress, RaftState } from './node/state.ts';
 
 export function describeState(state: RaftState): readonly string[] {

@@ -3,13 +3,13 @@
 import { describe, expect, test } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
 import { Stream } from '../../../src/base/random.ts';
-import { Coverage } from '../../../src/campaign/results/coverage.ts';
-import type { SeedResult } from '../../../src/campaign/results/fold.ts';
 import { Corpus } from '../../../src/campaign/guidance/corpus.ts';
 import { GENERATION, GuidedSearch } from '../../../src/campaign/guidance/guided-search.ts';
+import { Coverage } from '../../../src/campaign/results/coverage.ts';
+import type { SeedResult } from '../../../src/campaign/results/fold.ts';
 import type { Plan } from '../../../src/kernel/plan.ts';
-import type { Outcome } from '../../../src/run/run.ts';
 import { drawPlan, type SwarmOptions } from '../../../src/run/plans/swarm.ts';
+import type { Outcome } from '../../../src/run/run.ts';
 import { registerSystem } from '../../../src/systems/register/system.ts';
 
 const profile = at(registerSystem.profiles, 0);

@@ -7,12 +7,12 @@ import { fitted, recounted, retargeted, sortFaults } from '../../../src/campaign
 import { mutatePlan } from '../../../src/campaign/guidance/mutate-plan.ts';
 import type { Fault, Plan } from '../../../src/kernel/plan.ts';
 import { formatCase, parseCase } from '../../../src/run/cases/case.ts';
-import { run } from '../../../src/run/run.ts';
 import { caseOf, drawPlan } from '../../../src/run/plans/swarm.ts';
+import { run } from '../../../src/run/run.ts';
 import { memberAt } from '../../../src/system-interface/parse.ts';
+import type { System } from '../../../src/system-interface/system.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { registerSystem } from '../../../src/systems/register/system.ts';
-import type { System } from '../../../src/system-interface/system.ts';
 
 /** A line of descent: each Plan is a mutant of the one before. */
 function descent(system: System, name: number, length: number, options = {}): readonly Plan[] {

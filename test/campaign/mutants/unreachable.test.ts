@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest';
 import { whyUnreachable } from '../../../src/campaign/mutants/unreachable.ts';
 import { consensusProfiles } from '../../../src/consensus/plans/profiles.ts';
+import type { Profile } from '../../../src/system-interface/system.ts';
 import { raftMutants } from '../../../src/systems/raft/raft-mutants.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
-import type { Profile } from '../../../src/system-interface/system.ts';
 
 const profile: Profile = {
   name: 'p',

@@ -6,8 +6,8 @@ import { Coverage } from '../../../src/campaign/results/coverage.ts';
 import { FiguresFold } from '../../../src/campaign/results/figures.ts';
 import { Measured } from '../../../src/campaign/results/measured.ts';
 import type { Moment, Observer } from '../../../src/kernel/observer.ts';
-import { type Outcome, run } from '../../../src/run/run.ts';
 import { drawCase } from '../../../src/run/plans/swarm.ts';
+import { type Outcome, run } from '../../../src/run/run.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 
 const PROFILE = at(raftSystem.profiles, 0);

@@ -9,8 +9,8 @@ import { DatabaseSync } from '@photostructure/sqlite';
 import { describe, expect, test } from 'vitest';
 import { copyStore } from '../../../src/campaign/store/copy-store.ts';
 import { Database } from '../../../src/campaign/store/database.ts';
-import { folder } from '../../support/folder.ts';
 import { root } from '../../cli/program.ts';
+import { folder } from '../../support/folder.ts';
 
 const PLANS = "INSERT INTO corpus VALUES (1, ?, ?, '', 0)";
 

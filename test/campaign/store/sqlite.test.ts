@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import Module from 'node:module';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { folder } from '../../support/folder.ts';
 import { caseNames, firstFound, spawned, whitewater } from '../../cli/program.ts';
+import { folder } from '../../support/folder.ts';
 import { joinedPattern } from '../../support/joined-pattern.ts';
 
 const loader = Module as unknown as { _load: (name: string, ...more: readonly unknown[]) => unknown };

@@ -3,7 +3,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { folder, printed, whitewater } from '../program.ts';
+import { useSteppingClock } from '../../support/clock.ts';
 
 /** The commands that stand in a line of their own. */
 function commandsIn(stdout: string): readonly string[] {
@@ -13,7 +13,7 @@ function commandsIn(stdout: string): readonly string[] {
     .filter((line) => line.startsWith('node '));
 }
 import { failingSeed } from '../../support/failing-cases.ts';
-import { useSteppingClock } from '../../support/clock.ts';
+import { folder, printed, whitewater } from '../program.ts';
 
 describe('what to try next', () => {
   test('after a campaign that passed is said with its system, profile and nodes', async () => {

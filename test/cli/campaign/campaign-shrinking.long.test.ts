@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Case } from '../../../src/run/cases/case-type.ts';
 import { failingSeed, RARE_SIGNATURE } from '../../support/failing-cases.ts';
-import { caseNames, ended, firstFound, folder, printed, start, timeless, whitewater } from '../program.ts';
 import { joinedPattern } from '../../support/joined-pattern.ts';
+import { caseNames, ended, firstFound, folder, printed, start, timeless, whitewater } from '../program.ts';
 
 const BROKEN = ['campaign', '--break', 'commit-prior-term', '--json'];
 const OTHER = 'configuration/no-entry-of-this-term-committed[append]';

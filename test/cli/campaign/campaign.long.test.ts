@@ -4,9 +4,9 @@ import { mkdirSync, readFileSync, watch, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { CampaignRecord } from '../../../src/campaign/results/record.ts';
+import { useSteppingClock } from '../../support/clock.ts';
 import { failingSeed } from '../../support/failing-cases.ts';
 import { caseNames, ended, firstFound, folder, printed, start, timeless, whitewater } from '../program.ts';
-import { useSteppingClock } from '../../support/clock.ts';
 
 describe('campaign', () => {
   test('gives the same bytes for any number of workers, but for the time it took', async () => {

@@ -3,13 +3,13 @@
 import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import type { ListedCampaign } from '../../../src/report/campaigns/campaigns-text.ts';
 import { consensusProfiles } from '../../../src/consensus/plans/profiles.ts';
+import type { ListedCampaign } from '../../../src/report/campaigns/campaigns-text.ts';
 import { folder } from '../../support/folder.ts';
+import { joinedPattern } from '../../support/joined-pattern.ts';
 import { killed } from '../../support/killing.ts';
 import { recorder } from '../../support/on-violation.ts';
 import { type Ended, ended, start, whitewater } from '../program.ts';
-import { joinedPattern } from '../../support/joined-pattern.ts';
 
 const endless = ['campaign', '--forever', '--break', 'commit-prior-term', '--shrink-attempts', '20'];
 

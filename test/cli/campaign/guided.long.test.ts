@@ -2,9 +2,9 @@
 // coverage.
 
 import { describe, expect, test } from 'vitest';
-import { caseNames, firstFound, folder, printed, timeless, whitewater } from '../program.ts';
 import { useSteppingClock } from '../../support/clock.ts';
 import { joinedPattern } from '../../support/joined-pattern.ts';
+import { caseNames, firstFound, folder, printed, timeless, whitewater } from '../program.ts';
 
 const register = ['--system', 'dist/systems/register/system.js'];
 const guided = ['campaign', '--guided', '--json'];

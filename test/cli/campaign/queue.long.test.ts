@@ -6,8 +6,8 @@ import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { packAnswer } from '../../../src/campaign/queue/wire.ts';
 import { killed } from '../../support/killing.ts';
 import { type RedisServer, startRedis, stopRedis, until } from '../../support/redis.ts';
-import { ended, folder, start, timeless, whitewater } from '../program.ts';
 import { has } from '../../support/tools.ts';
+import { ended, folder, start, timeless, whitewater } from '../program.ts';
 
 const ARGS = ['campaign', '--nodes', '3', '--set', 'preVote=true', '--seeds', '300', '--json'];
 

@@ -4,8 +4,8 @@
 import { spawn } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type RedisServer, startRedis, stopRedis, until } from '../../support/redis.ts';
-import { type Ended, ended, folder, root, whitewater } from '../program.ts';
 import { has } from '../../support/tools.ts';
+import { type Ended, ended, folder, root, whitewater } from '../program.ts';
 
 afterAll(stopRedis);
 

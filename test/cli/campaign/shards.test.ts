@@ -9,8 +9,8 @@ import { present } from '../../../src/base/assert.ts';
 import { registerSystem } from '../../../src/systems/register/system.ts';
 import { failingSeeds } from '../../support/failing-cases.ts';
 import { folder } from '../../support/folder.ts';
-import { caseNames, type Ended, timeless, whitewater } from '../program.ts';
 import { joinedPattern } from '../../support/joined-pattern.ts';
+import { caseNames, type Ended, timeless, whitewater } from '../program.ts';
 
 const failing = failingSeeds({ mutant: 'ack-before-sync', system: registerSystem }, 40);
 /** A failing seed that is followed by 30 others. */

@@ -10,8 +10,8 @@ import { describe, expect, test, vi } from 'vitest';
 import type { CampaignRecord } from '../../../src/campaign/results/record.ts';
 import type { CampaignSummary } from '../../../src/campaign/results/summary.ts';
 import type { ListedCampaign } from '../../../src/report/campaigns/campaigns-text.ts';
-import { folder } from '../../support/folder.ts';
 import { failingSeed, RARE_SIGNATURE } from '../../support/failing-cases.ts';
+import { folder } from '../../support/folder.ts';
 import { mortalSystem } from '../../support/mortal-system.ts';
 import { caseNames, root, spawned, timeless, whitewater } from '../program.ts';
 

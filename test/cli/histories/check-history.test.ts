@@ -3,8 +3,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { folder, spawned, whitewater } from '../program.ts';
 import { joinedPattern } from '../../support/joined-pattern.ts';
+import { folder, spawned, whitewater } from '../program.ts';
 
 const WRITE = '{"process":0,"type":"invoke","operation":"write","key":"a","value":1}';
 const WRITTEN = '{"process":0,"type":"ok","operation":"write"}';

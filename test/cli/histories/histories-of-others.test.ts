@@ -4,8 +4,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { ended, folder, startWith, whitewater } from '../program.ts';
 import { joinedPattern } from '../../support/joined-pattern.ts';
+import { ended, folder, startWith, whitewater } from '../program.ts';
 
 /** Writes a file and judges it. */
 async function judged(

@@ -3,11 +3,11 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { savedText as text } from '../../support/saved-case.ts';
 import { failingSeed } from '../../support/failing-cases.ts';
-import { raftSeed } from '../../support/recorded.ts';
-import { folder, printed, whitewater } from '../program.ts';
 import { joinedPattern } from '../../support/joined-pattern.ts';
+import { raftSeed } from '../../support/recorded.ts';
+import { savedText as text } from '../../support/saved-case.ts';
+import { folder, printed, whitewater } from '../program.ts';
 
 function saved(): string {
   const file = join(folder(), 'case.json');

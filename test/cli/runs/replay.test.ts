@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { printable } from '../../../src/base/printable.ts';
 import { edited } from '../../support/edited.ts';
+import { joinedPattern } from '../../support/joined-pattern.ts';
 import { savedSignature as signature, savedText as text } from '../../support/saved-case.ts';
 import { folder, whitewater } from '../program.ts';
-import { joinedPattern } from '../../support/joined-pattern.ts';
 
 function saved(changes: Readonly<Record<string, unknown>> = {}): string {
   const json = edited(text, changes);

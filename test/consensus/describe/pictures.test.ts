@@ -2,12 +2,12 @@
 
 import { describe, expect, test } from 'vitest';
 import { at, present } from '../../../src/base/assert.ts';
+import { describeCommand } from '../../../src/consensus/describe/commands.ts';
 import type { NodeId } from '../../../src/protocol.ts';
 import { recordRun } from '../../../src/report/recording/record-run.ts';
 import type { Case } from '../../../src/run/cases/case-type.ts';
 import { run } from '../../../src/run/run.ts';
 import type { NodePicture } from '../../../src/system-interface/picture.ts';
-import { describeCommand } from '../../../src/consensus/describe/commands.ts';
 import type { RaftState } from '../../../src/systems/raft/node/state.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { RAFT_CASES } from '../../support/recorded.ts';

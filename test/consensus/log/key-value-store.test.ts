@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Operation, Outcome } from '../../../src/consensus/log/command.ts';
 import { KeyValueStore } from '../../../src/consensus/log/key-value-store.ts';
-import { rules } from '../../../src/systems/raft/node/rules.ts';
 import type { Value } from '../../../src/consensus/log/value.ts';
+import { rules } from '../../../src/systems/raft/node/rules.ts';
 import { operation } from '../../support/commands.ts';
 
 function storeAfter(...commands: readonly Operation[]): KeyValueStore {

@@ -3,10 +3,10 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { formatCase, parseCase } from '../../../src/run/cases/case.ts';
-import { run } from '../../../src/run/run.ts';
-import { drawCase } from '../../../src/run/plans/swarm.ts';
 import { consensusProfiles } from '../../../src/consensus/plans/profiles.ts';
+import { formatCase, parseCase } from '../../../src/run/cases/case.ts';
+import { drawCase } from '../../../src/run/plans/swarm.ts';
+import { run } from '../../../src/run/run.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 
 const page = readFileSync(new URL('../../../docs/reference/profiles.md', import.meta.url), 'utf8');

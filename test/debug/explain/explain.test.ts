@@ -12,9 +12,9 @@ import type { Case } from '../../../src/run/cases/case-type.ts';
 import { findProfile } from '../../../src/run/plans/profile.ts';
 import { drawCase } from '../../../src/run/plans/swarm.ts';
 import { findTarget } from '../../../src/run/target.ts';
+import type { System } from '../../../src/system-interface/system.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { registerSystem } from '../../../src/systems/register/system.ts';
-import type { System } from '../../../src/system-interface/system.ts';
 import { failingCases } from '../../support/failing-cases.ts';
 import { MEMBERSHIP_BUG_CASES, savedRun } from '../shrink/saved-cases.ts';
 

@@ -6,8 +6,8 @@ import { type Place, simpler, START } from '../../../src/debug/shrink/one-by-one
 import { parseCase } from '../../../src/run/cases/case.ts';
 import type { Case } from '../../../src/run/cases/case-type.ts';
 import { findProfile } from '../../../src/run/plans/profile.ts';
-import { run } from '../../../src/run/run.ts';
 import { drawCase } from '../../../src/run/plans/swarm.ts';
+import { run } from '../../../src/run/run.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 
 const profile = (name: string) => present(findProfile(raftSystem, name), name);

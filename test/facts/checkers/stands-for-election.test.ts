@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { StandsForElection } from '../../../src/facts/checkers/stands-for-election.ts';
 import { at } from '../../../src/base/assert.ts';
+import { StandsForElection } from '../../../src/facts/checkers/stands-for-election.ts';
 import { type FakeNode, History } from '../../support/history.ts';
 
 const LIMIT_US = 1000;

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { createEntry } from '../../../src/consensus/log/entry.ts';
+import type { Snapshot } from '../../../src/consensus/log/snapshot.ts';
 import { Checks } from '../../../src/facts/checks.ts';
 import { JournalMirror } from '../../../src/facts/observe/journal-mirror.ts';
-import { createEntry } from '../../../src/consensus/log/entry.ts';
 import type { JournalRecord } from '../../../src/systems/raft/node/journal.ts';
-import type { Snapshot } from '../../../src/consensus/log/snapshot.ts';
 
 /** A journal, and what it tells of entries that become durable, as `index:term`. */
 function mirror(): {

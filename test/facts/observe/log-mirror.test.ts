@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
+import { createEntry } from '../../../src/consensus/log/entry.ts';
+import { Log } from '../../../src/consensus/log/log.ts';
 import { Facts } from '../../../src/facts/facts.ts';
 import { LogMirror } from '../../../src/facts/observe/log-mirror.ts';
 import { PrefixLog } from '../../../src/facts/observe/prefix-log.ts';
 import type { NodeView } from '../../../src/facts/views.ts';
-import { createEntry } from '../../../src/consensus/log/entry.ts';
-import { Log } from '../../../src/consensus/log/log.ts';
 
 const cluster = { index: 0, voters: [1, 2, 3], oldVoters: null, learners: [] };
 

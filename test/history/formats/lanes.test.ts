@@ -11,10 +11,10 @@ import { inLanes } from '../../../src/history/formats/lanes.ts';
 import { judge } from '../../../src/history/judge/judge.ts';
 import { valueModel } from '../../../src/history/judge/models.ts';
 import type { ClientsView } from '../../../src/history/judge/stale-reads.ts';
-import { run } from '../../../src/run/run.ts';
 import { drawCase } from '../../../src/run/plans/swarm.ts';
-import { raftSystem } from '../../../src/systems/raft/system.ts';
+import { run } from '../../../src/run/run.ts';
 import type { ClientsWatch } from '../../../src/system-interface/system.ts';
+import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { failingSeed } from '../../support/failing-cases.ts';
 import { asks } from '../../support/history.ts';
 

@@ -1,6 +1,7 @@
 // The table of mutants, at a terminal and as a document.
 
 import { describe, expect, test } from 'vitest';
+import { figuresOf, type Kill, type Trial } from '../../../src/campaign/mutants/kills.ts';
 import {
   checkersOf,
   type ControlResult,
@@ -10,7 +11,6 @@ import {
 import { mutantsMarkdown } from '../../../src/report/campaigns/mutants-markdown.ts';
 import { compact, mutantsText } from '../../../src/report/campaigns/mutants-text.ts';
 import { PLAIN } from '../../../src/report/terminal/paint.ts';
-import { figuresOf, type Kill, type Trial } from '../../../src/campaign/mutants/kills.ts';
 
 const kill = (seeds: number, by: string): Kill => ({ seeds, events: 1000 * seeds, seed: seeds, by });
 const trial = (rule: Kill | null, outcome: Kill | null): Trial => ({ rule, outcome, client: null });

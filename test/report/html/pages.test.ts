@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
+import { figuresOf } from '../../../src/campaign/mutants/kills.ts';
 import { CampaignFold } from '../../../src/campaign/results/fold.ts';
 import { type MutantsResult, parseMutantsResult } from '../../../src/campaign/results/mutants-result.ts';
 import { type CampaignRecord, formatRecord, parseRecord } from '../../../src/campaign/results/record.ts';
@@ -12,7 +13,6 @@ import { corpusPage } from '../../../src/report/html/corpus-page.ts';
 import { mutantsPage } from '../../../src/report/html/mutants-page.ts';
 import { hrefOf } from '../../../src/report/html/parts.ts';
 import type { Case } from '../../../src/run/cases/case-type.ts';
-import { figuresOf } from '../../../src/campaign/mutants/kills.ts';
 import { drawCase } from '../../../src/run/plans/swarm.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { HOSTILE, hostile, record } from '../../support/campaign-record.ts';

@@ -7,9 +7,9 @@ import { recordRun } from '../../../src/report/recording/record-run.ts';
 import type { RunView } from '../../../src/report/recording/run-view.ts';
 import type { Case } from '../../../src/run/cases/case-type.ts';
 import { run } from '../../../src/run/run.ts';
+import type { System } from '../../../src/system-interface/system.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { registerSystem } from '../../../src/systems/register/system.ts';
-import type { System } from '../../../src/system-interface/system.ts';
 import { RAFT_CASES } from '../../support/recorded.ts';
 import { registerStorm } from '../../support/register.ts';
 

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { present } from '../../../src/base/assert.ts';
 import { recordRun } from '../../../src/report/recording/record-run.ts';
-import { registerSystem } from '../../../src/systems/register/system.ts';
 import type { System } from '../../../src/system-interface/system.ts';
+import { registerSystem } from '../../../src/systems/register/system.ts';
 import { registerCase } from '../../support/register.ts';
 
 const { protocol } = registerSystem;

@@ -3,8 +3,8 @@
 
 import { describe, expect, test } from 'vitest';
 import type { Violation } from '../../../src/facts/checker.ts';
-import { PLAIN } from '../../../src/report/terminal/paint.ts';
 import { replayText } from '../../../src/report/runs/replay-text.ts';
+import { PLAIN } from '../../../src/report/terminal/paint.ts';
 import type { ReplayResult } from '../../../src/run/replay-result.ts';
 
 const FIRST: Violation = {

@@ -3,11 +3,11 @@
 
 import { expect, test } from 'vitest';
 import { formatCase, parseCase } from '../../../src/run/cases/case.ts';
-import { run } from '../../../src/run/run.ts';
 import { drawCase } from '../../../src/run/plans/swarm.ts';
+import { run } from '../../../src/run/run.ts';
+import type { System } from '../../../src/system-interface/system.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { registerSystem } from '../../../src/systems/register/system.ts';
-import type { System } from '../../../src/system-interface/system.ts';
 
 const SYSTEMS = [raftSystem, registerSystem];
 const sortedNames = (names: readonly string[]): readonly string[] => [...names].sort();

@@ -9,11 +9,11 @@ import type { Fault } from '../../../src/kernel/plan.ts';
 import { formatCase, parseCase } from '../../../src/run/cases/case.ts';
 import { caseSchema, LIMITS } from '../../../src/run/cases/case-schema.ts';
 import type { Case } from '../../../src/run/cases/case-type.ts';
-import { makeChoices, prepare, run } from '../../../src/run/run.ts';
 import { drawCase } from '../../../src/run/plans/swarm.ts';
+import { makeChoices, prepare, run } from '../../../src/run/run.ts';
+import type { System } from '../../../src/system-interface/system.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { registerSystem } from '../../../src/systems/register/system.ts';
-import type { System } from '../../../src/system-interface/system.ts';
 import { edited } from '../../support/edited.ts';
 
 const SYSTEMS = [raftSystem, registerSystem];

@@ -3,13 +3,13 @@
 
 import { describe, expect, test } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
-import type { Plan } from '../../../src/kernel/plan.ts';
-import { run } from '../../../src/run/run.ts';
-import { drawCase, drawFixedPlan, drawPlan } from '../../../src/run/plans/swarm.ts';
 import type { ConsensusSettings } from '../../../src/consensus/log/settings.ts';
+import type { Plan } from '../../../src/kernel/plan.ts';
+import { drawCase, drawFixedPlan, drawPlan } from '../../../src/run/plans/swarm.ts';
+import { run } from '../../../src/run/run.ts';
+import type { FixedValues } from '../../../src/system-interface/system.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 import { registerSystem } from '../../../src/systems/register/system.ts';
-import type { FixedValues } from '../../../src/system-interface/system.ts';
 
 const SEEDS = Array.from({ length: 4 }, (_, seed) => seed);
 

@@ -10,10 +10,10 @@ import type { Json } from '../../../src/kernel/plan.ts';
 import type { ClientScript } from '../../../src/kernel/workload.ts';
 import { formatCase, parseCase } from '../../../src/run/cases/case.ts';
 import type { Case } from '../../../src/run/cases/case-type.ts';
-import { makeChoices, prepare, run } from '../../../src/run/run.ts';
 import { drawCase } from '../../../src/run/plans/swarm.ts';
-import { registerSystem } from '../../../src/systems/register/system.ts';
+import { makeChoices, prepare, run } from '../../../src/run/run.ts';
 import type { Problem, System } from '../../../src/system-interface/system.ts';
+import { registerSystem } from '../../../src/systems/register/system.ts';
 import { edited } from '../../support/edited.ts';
 import { fixed } from '../../support/puppet.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { LibraryFailure } from '../../../src/runtimes/binary-interface/channel.ts';
-import { compiled, WasmLibrary } from '../../../src/runtimes/wasi/wasm-library.ts';
 import { EVENT } from '../../../src/runtimes/binary-interface/codes.ts';
 import { AnswerReader, RequestWriter } from '../../../src/runtimes/binary-interface/wire.ts';
+import { compiled, WasmLibrary } from '../../../src/runtimes/wasi/wasm-library.ts';
 import {
   add,
   call,

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { present } from '../../../src/base/assert.ts';
 import { findProfile } from '../../../src/run/plans/profile.ts';
-import { run } from '../../../src/run/run.ts';
 import { drawCase } from '../../../src/run/plans/swarm.ts';
-import type { LibraryFeature, LibraryHost, MessageAbout, RaftLibrary } from '../../../src/systems/library/library.ts';
+import { run } from '../../../src/run/run.ts';
 import type { System } from '../../../src/system-interface/system.ts';
+import type { LibraryFeature, LibraryHost, MessageAbout, RaftLibrary } from '../../../src/systems/library/library.ts';
 import { ChangingNode, SmallNode, smallRaft } from './small-raft.ts';
 
 const runSeed = (system: System, seed: number, profile = 'default') =>

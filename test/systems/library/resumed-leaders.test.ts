@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { present } from '../../../src/base/assert.ts';
 import { findProfile } from '../../../src/run/plans/profile.ts';
-import { run } from '../../../src/run/run.ts';
 import { drawCase } from '../../../src/run/plans/swarm.ts';
+import { run } from '../../../src/run/run.ts';
 import type { LibraryFeature, LibraryHost, RecoveredDisk } from '../../../src/systems/library/library.ts';
 import { SmallNode, type SmallRaft, smallRaft } from './small-raft.ts';
 

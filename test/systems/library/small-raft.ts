@@ -1,8 +1,8 @@
 // The small Raft of the examples as a library, and variants with a mistake.
 import { Node } from '../../../examples/libraries/javascript/raft.js';
-import { raftLibrary } from '../../../src/systems/library/system.ts';
-import type { LibraryHost, LibraryMembers, LibraryNode, RaftLibrary } from '../../../src/systems/library/library.ts';
 import type { System } from '../../../src/system-interface/system.ts';
+import type { LibraryHost, LibraryMembers, LibraryNode, RaftLibrary } from '../../../src/systems/library/library.ts';
+import { raftLibrary } from '../../../src/systems/library/system.ts';
 
 export const SmallNode = Node as new (host: LibraryHost) => SmallRaft;
 

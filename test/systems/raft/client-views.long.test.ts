@@ -4,8 +4,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Violation } from '../../../src/facts/checker.ts';
 import { findProfile } from '../../../src/run/plans/profile.ts';
-import { run } from '../../../src/run/run.ts';
 import { drawCase } from '../../../src/run/plans/swarm.ts';
+import { run } from '../../../src/run/run.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 
 const SEEDS = 60;

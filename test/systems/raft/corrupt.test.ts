@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { corruptRecord } from '../../../src/systems/raft/corrupt.ts';
 import type { Command } from '../../../src/consensus/log/command.ts';
 import { createEntry } from '../../../src/consensus/log/entry.ts';
-import { type JournalRecord, recover } from '../../../src/systems/raft/node/journal.ts';
 import type { Snapshot } from '../../../src/consensus/log/snapshot.ts';
+import { corruptRecord } from '../../../src/systems/raft/corrupt.ts';
+import { type JournalRecord, recover } from '../../../src/systems/raft/node/journal.ts';
 
 const put: Command = { type: 'put', key: 'x', value: 'a' };
 const inSession: Command = {

@@ -3,15 +3,15 @@
 import { describe, expect, test } from 'vitest';
 import { assert, at } from '../../../src/base/assert.ts';
 import { Stream } from '../../../src/base/random.ts';
-import type { Fault } from '../../../src/kernel/plan.ts';
-import type { Case } from '../../../src/run/cases/case-type.ts';
-import { type Outcome, run } from '../../../src/run/run.ts';
-import { drawCase } from '../../../src/run/plans/swarm.ts';
-import { drawTimedFaults } from '../../../src/run/plans/timed-faults.ts';
 import { parseSettings } from '../../../src/consensus/plans/parse.ts';
 import { consensusSwarm } from '../../../src/consensus/plans/swarm.ts';
-import { raftSystem } from '../../../src/systems/raft/system.ts';
+import type { Fault } from '../../../src/kernel/plan.ts';
+import type { Case } from '../../../src/run/cases/case-type.ts';
+import { drawCase } from '../../../src/run/plans/swarm.ts';
+import { drawTimedFaults } from '../../../src/run/plans/timed-faults.ts';
+import { type Outcome, run } from '../../../src/run/run.ts';
 import type { FaultKind } from '../../../src/system-interface/system.ts';
+import { raftSystem } from '../../../src/systems/raft/system.ts';
 
 /** The Case of a seed of the default profile, and in it faults of this kind beside those that it has. */
 function caseWith(seed: number, kind: FaultKind): Case {

@@ -1,6 +1,7 @@
 // Raft in words: what is said of commands, records, events, messages and effects.
 
 import { describe, expect, test } from 'vitest';
+import { createEntry } from '../../../src/consensus/log/entry.ts';
 import {
   addLearner,
   addVoter,
@@ -15,7 +16,6 @@ import {
   transferLeadership,
 } from '../../../src/debug/scenario/commands.ts';
 import { raftNarrator } from '../../../src/systems/raft/narrate.ts';
-import { createEntry } from '../../../src/consensus/log/entry.ts';
 import type { AppendEntries, AppendEntriesReply } from '../../../src/systems/raft/node/messages.ts';
 import { chunk, received, slot, snapshotOf } from '../../support/raft-cluster.ts';
 

@@ -5,8 +5,8 @@
 import { expect, test } from 'vitest';
 import { present } from '../../../src/base/assert.ts';
 import { findProfile } from '../../../src/run/plans/profile.ts';
-import { run } from '../../../src/run/run.ts';
 import { drawCase } from '../../../src/run/plans/swarm.ts';
+import { run } from '../../../src/run/run.ts';
 import { raftSystem } from '../../../src/systems/raft/system.ts';
 
 const SEEDS = 150;

@@ -10,8 +10,8 @@ import { trapped } from '../../../io/trap.ts';
 import type { SystemSource } from '../../../loading/systems.ts';
 import type { System } from '../../../system-interface/system.ts';
 import { runSeed, type SeedPool } from '../../workers/batch.ts';
-import { keyOf, openSearchLog, type SearchEnd, type SearchLog, type SearchTask } from './search-log.ts';
 import { search, seedSpec } from './search.ts';
+import { keyOf, openSearchLog, type SearchEnd, type SearchLog, type SearchTask } from './search-log.ts';
 
 export interface HuntRequest {
   readonly out: string;

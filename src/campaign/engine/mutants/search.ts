@@ -8,8 +8,8 @@ import { swarmOptions } from '../../../loading/run-options.ts';
 import type { SystemSource } from '../../../loading/systems.ts';
 import { firstOf, type Kill } from '../../mutants/kills.ts';
 import type { SeedResult } from '../../results/fold.ts';
-import { BatchSize } from '../../workers/batch-size.ts';
 import { meets, type SeedPool, type SeedSpec } from '../../workers/batch.ts';
+import { BatchSize } from '../../workers/batch-size.ts';
 import type { SearchEnd, SearchTask } from './search-log.ts';
 
 export function seedSpec(task: SearchTask, source: SystemSource): SeedSpec {

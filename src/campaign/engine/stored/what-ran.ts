@@ -1,8 +1,8 @@
 /**
  * Describes what a stored campaign ran, and how two of them differ.
  */
-import type { CampaignRow } from '../../store/stored-campaign.ts';
 import { valueTexts } from '../../../loading/value-texts.ts';
+import type { CampaignRow } from '../../store/stored-campaign.ts';
 
 /** Returns the settings that differ and that affect the runs, for example `profile: default, crashes`. */
 export function differences(one: CampaignRow, other: CampaignRow): readonly string[] {

@@ -4,9 +4,9 @@
  */
 import { canonicalJson } from '../../../base/canonical-json.ts';
 import { hashText } from '../../../base/digest.ts';
-import type { NodeId, RequestId } from '../../../protocol.ts';
-import type { Operation } from '../../../consensus/log/command.ts';
 import { operation } from '../../../consensus/clients/parse-command.ts';
+import type { Operation } from '../../../consensus/log/command.ts';
+import type { NodeId, RequestId } from '../../../protocol.ts';
 
 export interface Proposal {
   readonly request: RequestId;

@@ -4,14 +4,14 @@
  */
 import { unreachable } from '../../../base/assert.ts';
 import { hashText, hashWords } from '../../../base/digest.ts';
-import type { Configuration, SnapshotState } from '../../../facts/contract.ts';
 import type { Outcome } from '../../../consensus/log/command.ts';
 import { Log } from '../../../consensus/log/log.ts';
+import type { Configuration, SnapshotState } from '../../../facts/contract.ts';
 import type { LibraryRecord, LibrarySnapshot, RecoveredDisk } from '../library.ts';
+import type { HostedChange, HostedEntry } from '../vocabulary.ts';
 import { MemberHistory } from './member-history.ts';
 import { ContractError, type Proposal, type Proposals } from './proposals.ts';
 import { contentsOf, HostedStateMachine } from './state-machine.ts';
-import type { HostedChange, HostedEntry } from '../vocabulary.ts';
 
 /** The effect of applying an entry. */
 export interface Applied {

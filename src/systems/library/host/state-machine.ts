@@ -3,8 +3,8 @@
  * the members of the cluster, if they have changed.
  */
 import { z } from 'zod';
-import { KeyValueStore } from '../../../consensus/log/key-value-store.ts';
 import type { Operation, Outcome } from '../../../consensus/log/command.ts';
+import { KeyValueStore } from '../../../consensus/log/key-value-store.ts';
 import type { Adopted } from './member-history.ts';
 import { ContractError } from './proposals.ts';
 

@@ -4,12 +4,12 @@
  */
 import { fileURLToPath } from 'node:url';
 import { assert } from '../../../base/assert.ts';
-import { LIBRARY_EPOCH_NS, type MachineClock, type MachineOwner, VirtualMachine } from '../../../runtimes/machine.ts';
-import type { LibraryHost, LibraryNode, RaftLibrary } from '../library.ts';
 import type { NodeHost } from '../../../runtimes/javascript/guest/node-host.ts';
 import type { Image } from '../../../runtimes/javascript/image.ts';
 import { loadImage } from '../../../runtimes/javascript/load-javascript.ts';
 import { VirtualProcess } from '../../../runtimes/javascript/virtual-process.ts';
+import { LIBRARY_EPOCH_NS, type MachineClock, type MachineOwner, VirtualMachine } from '../../../runtimes/machine.ts';
+import type { LibraryHost, LibraryNode, RaftLibrary } from '../library.ts';
 
 /**
  * Loads a module that exports the function `start` of a `RaftLibrary`, and returns this function for `raftLibrary`.

@@ -3,12 +3,12 @@
  * begin when all nodes have started, so programs do not expect requests of clients earlier, nor messages that these
  * cause. Such lines are held back. But a node may need replies to start, and other nodes may need its replies to start.
  */
-import { type Mistake, quoted } from '../node/mistake.ts';
-import { nodeName, TESTER } from '../names.ts';
-import { lineOf, readMessage, typeIn } from '../node/protocol-message.ts';
-import type { JsonObject, MaelstromSettings, NodeMessage } from '../vocabulary.ts';
-import { topologyOf } from '../topology.ts';
 import type { NodeId } from '../../../protocol.ts';
+import { nodeName, TESTER } from '../names.ts';
+import { type Mistake, quoted } from '../node/mistake.ts';
+import { lineOf, readMessage, typeIn } from '../node/protocol-message.ts';
+import { topologyOf } from '../topology.ts';
+import type { JsonObject, MaelstromSettings, NodeMessage } from '../vocabulary.ts';
 
 /** `msg_id`s below this belong to these messages. */
 export const FIRST_REQUEST_ID = 10;

@@ -1,11 +1,11 @@
 /** Interprets the lines that a program prints: messages to nodes and services, answers to clients, or mistakes. */
 import type { Answer, NodeId } from '../../../protocol.ts';
 import { FIRST_REQUEST_ID } from '../checks/first-messages.ts';
-import { type Mistake, quoted, unaskedReply } from './mistake.ts';
 import { isClient, isService, nodeName, nodeNamed, TESTER } from '../names.ts';
+import type { JsonObject, MaelstromSettings, NodeMessage, PrintedAnswer } from '../vocabulary.ts';
+import { type Mistake, quoted, unaskedReply } from './mistake.ts';
 import { type ProtocolMessage, readMessage, typeIn } from './protocol-message.ts';
 import { answerOf } from './replies.ts';
-import type { JsonObject, MaelstromSettings, NodeMessage, PrintedAnswer } from '../vocabulary.ts';
 
 export type Printed =
   | { readonly type: 'mistake'; readonly mistake: Mistake }

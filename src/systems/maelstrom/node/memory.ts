@@ -4,8 +4,8 @@
  * each such type that a node has received counts as a cause of everything that it does later.
  */
 import type { Change } from '../../../kernel/trace.ts';
-import { Counts } from '../checks/counts.ts';
 import type { NodeId } from '../../../protocol.ts';
+import { Counts } from '../checks/counts.ts';
 import type { MaelstromEvent } from '../vocabulary.ts';
 
 /** The program has lost its memory in a crash. */

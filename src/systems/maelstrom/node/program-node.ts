@@ -2,22 +2,14 @@
  * A node that runs a program. Messages and requests become lines on its standard input, and each line that it prints
  * becomes a message, an answer to a client, or a mistake.
  */
+import type { BootContext, Damaged, Micros, NodeId } from '../../../protocol.ts';
 import type { FileRecord } from '../../../runtimes/files/files.ts';
 import type { MachineOwner, VirtualMachine } from '../../../runtimes/machine.ts';
 import type { Process, Program } from '../../../runtimes/program.ts';
 import { ProgramError } from '../../../runtimes/program.ts';
-import type { BootContext, Damaged, Micros, NodeId } from '../../../protocol.ts';
 import { Counts } from '../checks/counts.ts';
 import { FIRST_REQUEST_ID, FirstMessages } from '../checks/first-messages.ts';
-import { Interpreter } from './interpreter.ts';
-import { LastErrors } from './last-errors.ts';
-import { LineReader } from './line-reader.ts';
-import { type Mistake, quoted } from './mistake.ts';
 import { clientName, nodeName } from '../names.ts';
-import { NodeEffects } from './node-effects.ts';
-import { nodeMachine } from './node-machine.ts';
-import { NodeTimers } from './node-timers.ts';
-import { lineOf } from './protocol-message.ts';
 import type {
   Maelstrom,
   MaelstromEffect,
@@ -26,6 +18,14 @@ import type {
   NodeMessage,
   PrintedAnswer,
 } from '../vocabulary.ts';
+import { Interpreter } from './interpreter.ts';
+import { LastErrors } from './last-errors.ts';
+import { LineReader } from './line-reader.ts';
+import { type Mistake, quoted } from './mistake.ts';
+import { NodeEffects } from './node-effects.ts';
+import { nodeMachine } from './node-machine.ts';
+import { NodeTimers } from './node-timers.ts';
+import { lineOf } from './protocol-message.ts';
 
 const encoder = new TextEncoder();
 

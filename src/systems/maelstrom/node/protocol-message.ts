@@ -1,8 +1,8 @@
 /** Reads the lines that programs print: messages as in Maelstrom's protocol. */
 import type { Json } from '../../../kernel/plan.ts';
+import type { JsonObject } from '../vocabulary.ts';
 import { exactJsonText, parseExactJson } from './exact-json.ts';
 import { type Mistake, quoted } from './mistake.ts';
-import type { JsonObject } from '../vocabulary.ts';
 
 export interface ProtocolMessage {
   readonly src: string;

@@ -2,12 +2,12 @@
 import type { Json } from '../../../kernel/plan.ts';
 import type { Answer } from '../../../protocol.ts';
 import { errorName, ERRORS, isDefiniteError } from '../errors.ts';
+import type { JsonObject } from '../vocabulary.ts';
+import type { MemberType } from '../workloads/workload.ts';
+import type { WorkloadName } from '../workloads/workload-names.ts';
+import { WORKLOADS } from '../workloads/workloads.ts';
 import { type Mistake, quoted } from './mistake.ts';
 import { isObject, typeIn } from './protocol-message.ts';
-import type { JsonObject } from '../vocabulary.ts';
-import type { WorkloadName } from '../workloads/workload-names.ts';
-import type { MemberType } from '../workloads/workload.ts';
-import { WORKLOADS } from '../workloads/workloads.ts';
 
 export function answerOf(workload: WorkloadName, body: JsonObject, line: string): Answer<JsonObject> | Mistake {
   const { replies, hasMissingKeys = false } = WORKLOADS[workload];

@@ -1,7 +1,7 @@
 /** A linearizable key-value store. */
 import type { Json } from '../../../kernel/plan.ts';
-import { execute, keyOf, kvMistake } from './kv-request.ts';
 import type { JsonObject } from '../vocabulary.ts';
+import { execute, keyOf, kvMistake } from './kv-request.ts';
 import type { Service } from './service.ts';
 
 export class LinKv implements Service {

@@ -4,8 +4,8 @@
  */
 import { at } from '../../../base/assert.ts';
 import type { Json } from '../../../kernel/plan.ts';
-import { execute, keyOf, kvMistake } from './kv-request.ts';
 import type { JsonObject } from '../vocabulary.ts';
+import { execute, keyOf, kvMistake } from './kv-request.ts';
 import type { Service } from './service.ts';
 
 const copiesCount = 5;

@@ -5,8 +5,8 @@
  */
 import { getOrAdd } from '../../../base/maps.ts';
 import type { Json } from '../../../kernel/plan.ts';
-import { execute, keyOf, kvMistake } from './kv-request.ts';
 import type { JsonObject } from '../vocabulary.ts';
+import { execute, keyOf, kvMistake } from './kv-request.ts';
 import type { Service } from './service.ts';
 
 /** The number of versions that clients can still see. */

@@ -1,11 +1,8 @@
 /** The node that stands for Maelstrom's services. It answers at once, and faults do not affect it. */
-import type { BootContext, NodeId } from '../../../protocol.ts';
 import { wordsFrom } from '../../../base/random.ts';
+import type { BootContext, NodeId } from '../../../protocol.ts';
 import { nodeNamed } from '../names.ts';
 import { lineOf, readMessage, typeIn } from '../node/protocol-message.ts';
-import { keyOf } from './kv-request.ts';
-import type { Service } from './service.ts';
-import { serviceNamed } from './services.ts';
 import type {
   JsonObject,
   Maelstrom,
@@ -14,6 +11,9 @@ import type {
   MaelstromNode,
   ServiceAnswer,
 } from '../vocabulary.ts';
+import { keyOf } from './kv-request.ts';
+import type { Service } from './service.ts';
+import { serviceNamed } from './services.ts';
 
 export class ServiceNode implements MaelstromNode {
   readonly id: NodeId;

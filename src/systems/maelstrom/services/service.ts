@@ -1,6 +1,6 @@
 /** The interface of the services that the nodes of a Maelstrom test can call, and the form of their answers. */
-import type { JsonObject } from '../vocabulary.ts';
 import { type ErrorName, ERRORS } from '../errors.ts';
+import type { JsonObject } from '../vocabulary.ts';
 
 /** Handles one request after another. All of its choices come from `random`, which returns integers in [0, 2^32). */
 export interface Service {

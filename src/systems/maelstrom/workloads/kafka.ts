@@ -4,8 +4,8 @@ import { dataOfJson } from '../../../history/formats/data.ts';
 import type { RecordedOperation } from '../../../history/formats/recording.ts';
 import { kafkaSteps } from '../../../history/workloads/kafka-steps.ts';
 import type { Json } from '../../../kernel/plan.ts';
-import type { JsonObject } from '../vocabulary.ts';
 import { isObject, typeIn } from '../node/protocol-message.ts';
+import type { JsonObject } from '../vocabulary.ts';
 import { uniqueValue } from './unique-value.ts';
 import type { MaelstromWorkload, RequestScript } from './workload.ts';
 

@@ -5,8 +5,8 @@ import { linKv } from './lin-kv.ts';
 import { broadcast, gSet } from './sets.ts';
 import { echo, uniqueIds } from './single.ts';
 import { txnListAppend, txnRwRegister } from './transactions.ts';
-import type { WorkloadName } from './workload-names.ts';
 import type { MaelstromWorkload } from './workload.ts';
+import type { WorkloadName } from './workload-names.ts';
 
 export const WORKLOADS: { readonly [name in WorkloadName]: MaelstromWorkload } = {
   echo,

@@ -1,8 +1,8 @@
 /** Bugs in client interaction: Raft §8; dissertation §3.10 (leadership transfer) and ch. 6. */
-import type { Micros } from '../../../protocol.ts';
 import { isVoter } from '../../../consensus/log/configuration.ts';
-import { rules, type Rules } from '../node/rules.ts';
 import { LONGEST_US } from '../../../consensus/log/settings.ts';
+import type { Micros } from '../../../protocol.ts';
+import { rules, type Rules } from '../node/rules.ts';
 import type { RaftState } from '../node/state.ts';
 import { misread, rewrite } from './common-bugs.ts';
 import { type Around, sharing } from './raft-variant.ts';

@@ -2,10 +2,10 @@
  * Bugs in the journal: what a node reads after a crash, and in which order it removes entries. Raft Fig. 2,
  * "Persistent state on all servers"; §5.3.
  */
-import type { Damaged } from '../../../protocol.ts';
-import type { JournalRecord } from '../node/journal.ts';
 import { Log } from '../../../consensus/log/log.ts';
 import type { LogIndex } from '../../../consensus/log/position.ts';
+import type { Damaged } from '../../../protocol.ts';
+import type { JournalRecord } from '../node/journal.ts';
 import { rewrite, rewriteRecords } from './common-bugs.ts';
 import { type Journal, type Recalled, sharing } from './raft-variant.ts';
 

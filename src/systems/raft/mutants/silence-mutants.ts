@@ -1,6 +1,6 @@
 /** Bugs that damage nothing: something that should happen never does, or much too late. */
-import type { Answer } from '../../../protocol.ts';
 import type { Request, Result } from '../../../consensus/log/command.ts';
+import type { Answer } from '../../../protocol.ts';
 import { reply } from '../node/effects.ts';
 import { rules } from '../node/rules.ts';
 import type { RaftState } from '../node/state.ts';

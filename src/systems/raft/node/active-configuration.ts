@@ -2,11 +2,11 @@
  * Keeps track of the configuration that a node uses: the newest one in its log, committed or not, until its
  * entry is truncated (Raft §6, diss. §4.1). `membership-changes.ts` makes changes.
  */
-import type { NodeId } from '../../../protocol.ts';
 import { type Adopted, type Configuration, membersOf } from '../../../consensus/log/configuration.ts';
 import type { Entry } from '../../../consensus/log/entry.ts';
-import { noteAnswers } from './heartbeat-rounds.ts';
 import type { LogIndex } from '../../../consensus/log/position.ts';
+import type { NodeId } from '../../../protocol.ts';
+import { noteAnswers } from './heartbeat-rounds.ts';
 import { progressOf } from './quorum.ts';
 import type { Rules } from './rules.ts';
 import type { Progress, RaftState } from './state.ts';

@@ -3,14 +3,14 @@
  * appended to the leader's log here. Reads, membership changes, transfers and snapshots have their own files.
  */
 import { unreachable } from '../../../base/assert.ts';
-import type { RequestId } from '../../../protocol.ts';
 import type { Command, ConfigurationCommand, Request } from '../../../consensus/log/command.ts';
+import { refuse } from '../../../consensus/log/refusals.ts';
+import type { RequestId } from '../../../protocol.ts';
 import { snapshotRequested } from './compaction.ts';
 import { type Effects, redirect, reply } from './effects.ts';
 import { transferLeadership } from './leadership-transfer.ts';
 import { changeMembership } from './membership-changes.ts';
 import { clientRead } from './reads.ts';
-import { refuse } from '../../../consensus/log/refusals.ts';
 import { appendToOwnLog } from './replication.ts';
 import type { Rules } from './rules.ts';
 import type { RaftState } from './state.ts';

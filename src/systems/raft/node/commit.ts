@@ -2,12 +2,12 @@
  * Commitment: when a leader may commit an entry (Raft §5.3, §5.4.2), and how every node applies committed
  * entries. Followers learn the commit index in `replication.ts`.
  */
-import type { Answer } from '../../../protocol.ts';
 import type { Result } from '../../../consensus/log/command.ts';
-import { type Effects, reply } from './effects.ts';
 import type { Entry } from '../../../consensus/log/entry.ts';
-import { quorumReached } from './quorum.ts';
 import { refuse } from '../../../consensus/log/refusals.ts';
+import type { Answer } from '../../../protocol.ts';
+import { type Effects, reply } from './effects.ts';
+import { quorumReached } from './quorum.ts';
 import type { Rules } from './rules.ts';
 import type { RaftState, Signal } from './state.ts';
 import type { Applied } from './state-machine.ts';

@@ -4,12 +4,12 @@
  * crash in between loses nothing, because either the log or the snapshot is complete.
  */
 import { present } from '../../../base/assert.ts';
+import { refuse } from '../../../consensus/log/refusals.ts';
+import type { Snapshot } from '../../../consensus/log/snapshot.ts';
 import type { Effect, RequestId } from '../../../protocol.ts';
 import { type Effects, persist, reply } from './effects.ts';
 import type { JournalRecord } from './journal.ts';
-import { refuse } from '../../../consensus/log/refusals.ts';
 import type { Rules } from './rules.ts';
-import type { Snapshot } from '../../../consensus/log/snapshot.ts';
 import type { Raft, RaftState, Signal } from './state.ts';
 
 /** Takes a snapshot of everything that is applied, and writes it. `onceDurable` happens after the write. */

@@ -2,8 +2,8 @@
  * Functions that create the effects of a node. Effects, records and messages are readonly, and those that are
  * always the same are created once.
  */
-import type { Answer, Effect, NodeId, RequestId } from '../../../protocol.ts';
 import type { Result } from '../../../consensus/log/command.ts';
+import type { Answer, Effect, NodeId, RequestId } from '../../../protocol.ts';
 import type { JournalRecord } from './journal.ts';
 import type { Message } from './messages.ts';
 import type { Raft, RaftState } from './state.ts';

@@ -3,6 +3,8 @@
  * snapshot in chunks. Chunks can be lost, duplicated or delayed. The follower accepts only the next one, and
  * replies how many pieces it has. If it lost its pieces in a crash, the leader starts again.
  */
+import type { LogIndex } from '../../../consensus/log/position.ts';
+import { createSnapshot, type Snapshot, type SnapshotHeader } from '../../../consensus/log/snapshot.ts';
 import type { NodeId } from '../../../protocol.ts';
 import { readConfigurations } from './active-configuration.ts';
 import { advanceCommitIndex } from './commit.ts';
@@ -10,11 +12,9 @@ import { checkpoint } from './compaction.ts';
 import { type Effects, nothing, replyOnceDurable } from './effects.ts';
 import { followerThatAnswers } from './heartbeat-rounds.ts';
 import type { InstallSnapshot, InstallSnapshotReply } from './messages.ts';
-import type { LogIndex } from '../../../consensus/log/position.ts';
 import { appendEntries, noRound } from './replication.ts';
 import type { Rules } from './rules.ts';
 import { replicateTo, sendChunk } from './send-snapshot.ts';
-import { createSnapshot, type Snapshot, type SnapshotHeader } from '../../../consensus/log/snapshot.ts';
 import type { RaftState, Reception } from './state.ts';
 import { followLeader } from './terms.ts';
 

@@ -5,11 +5,11 @@
  */
 import { assert, at, unreachable } from '../../../base/assert.ts';
 import type { Sink } from '../../../base/digest.ts';
-import type { Damaged, NodeId } from '../../../protocol.ts';
 import type { Entry } from '../../../consensus/log/entry.ts';
 import { Log } from '../../../consensus/log/log.ts';
 import type { LogIndex, Term } from '../../../consensus/log/position.ts';
 import { hashSnapshot, type Snapshot } from '../../../consensus/log/snapshot.ts';
+import type { Damaged, NodeId } from '../../../protocol.ts';
 
 export type JournalRecord =
   /** The current term, and the vote in this term. The last such record counts. */

@@ -3,12 +3,12 @@
  * log, and then asks the target to start an election. If the target does not take over within an election
  * timeout, the leader continues.
  */
-import type { NodeId, RequestId } from '../../../protocol.ts';
 import { isVoter } from '../../../consensus/log/configuration.ts';
+import { type Refusal, refuse } from '../../../consensus/log/refusals.ts';
+import type { NodeId, RequestId } from '../../../protocol.ts';
 import { type Effects, reply, send } from './effects.ts';
 import type { TimeoutNow } from './messages.ts';
 import { progressOf } from './quorum.ts';
-import { type Refusal, refuse } from '../../../consensus/log/refusals.ts';
 import type { Rules } from './rules.ts';
 import type { RaftState } from './state.ts';
 

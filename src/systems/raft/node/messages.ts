@@ -4,10 +4,10 @@
  * Messages are readonly, and the same object can be sent to several nodes. `wire.ts` computes their size and
  * their part in a digest.
  */
-import type { NodeId } from '../../../protocol.ts';
 import type { Entry } from '../../../consensus/log/entry.ts';
 import type { LogIndex, Term } from '../../../consensus/log/position.ts';
 import type { Piece, SnapshotHeader } from '../../../consensus/log/snapshot.ts';
+import type { NodeId } from '../../../protocol.ts';
 
 /** Asks for a vote. Raft §5.2, raft.tla RequestVoteRequest. */
 export interface RequestVote {

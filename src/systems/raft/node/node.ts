@@ -16,11 +16,11 @@
  */
 import { unreachable } from '../../../base/assert.ts';
 import { shortList } from '../../../base/lists.ts';
+import type { Command, Request } from '../../../consensus/log/command.ts';
 import type { BootContext, Booted, NodeEvent, NodeId, Protocol, RequestId } from '../../../protocol.ts';
 import { adopted, readConfigurations, takeEffect } from './active-configuration.ts';
 import { checkQuorum } from './check-quorum.ts';
 import { clientRequest } from './client-requests.ts';
-import type { Command, Request } from '../../../consensus/log/command.ts';
 import { handleOwnWrite } from './commit.ts';
 import { handleSnapshotSaved, takeSnapshot } from './compaction.ts';
 import { type Effects, reply } from './effects.ts';

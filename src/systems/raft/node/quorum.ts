@@ -2,8 +2,8 @@
  * Majorities of one set of voters, or of both sets in a joint configuration (Raft §6). The rules define what
  * a majority is, and who votes.
  */
-import type { NodeId } from '../../../protocol.ts';
 import type { Adopted } from '../../../consensus/log/configuration.ts';
+import type { NodeId } from '../../../protocol.ts';
 import type { Rules } from './rules.ts';
 import type { Progress, RaftState } from './state.ts';
 

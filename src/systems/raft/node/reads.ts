@@ -5,13 +5,13 @@
  * waiting reads after each step.
  */
 import { shortList } from '../../../base/lists.ts';
-import type { NodeId, RequestId } from '../../../protocol.ts';
 import type { Read } from '../../../consensus/log/command.ts';
+import type { LogIndex } from '../../../consensus/log/position.ts';
+import { refuse } from '../../../consensus/log/refusals.ts';
+import type { NodeId, RequestId } from '../../../protocol.ts';
 import { type Effects, redirect, reply, send } from './effects.ts';
 import { beginRound, noteAnswers } from './heartbeat-rounds.ts';
 import type { ReadIndex, ReadIndexReply } from './messages.ts';
-import type { LogIndex } from '../../../consensus/log/position.ts';
-import { refuse } from '../../../consensus/log/refusals.ts';
 import { appendEntriesToAll } from './replication.ts';
 import type { Rules } from './rules.ts';
 import type { PendingRead, RaftState } from './state.ts';

@@ -4,17 +4,17 @@
  * searches backwards for a match, one message at a time (`probe`). The leader answers each reply with at most
  * one message, so messages cannot pile up.
  */
+import type { Command } from '../../../consensus/log/command.ts';
+import { createEntry, type Entry } from '../../../consensus/log/entry.ts';
+import type { LogIndex } from '../../../consensus/log/position.ts';
 import type { NodeId } from '../../../protocol.ts';
 import { noteAppended, noteTruncated } from './active-configuration.ts';
-import type { Command } from '../../../consensus/log/command.ts';
 import { advanceCommitIndex, applyCommitted } from './commit.ts';
 import { type Effects, nothing, persist, replyOnceDurable, send } from './effects.ts';
-import { createEntry, type Entry } from '../../../consensus/log/entry.ts';
 import { beginRound, followerThatAnswers } from './heartbeat-rounds.ts';
 import type { JournalRecord } from './journal.ts';
 import { logTime } from './log-clock.ts';
 import type { AppendEntries, AppendEntriesReply } from './messages.ts';
-import type { LogIndex } from '../../../consensus/log/position.ts';
 import type { Rules } from './rules.ts';
 import { replicateTo, sendSnapshot } from './send-snapshot.ts';
 import type { Progress, RaftState } from './state.ts';

@@ -4,10 +4,10 @@
  * on a slow link.
  */
 import { assert } from '../../../base/assert.ts';
+import { headerOf, type Piece, pieceBytes } from '../../../consensus/log/snapshot.ts';
 import type { NodeId } from '../../../protocol.ts';
 import { type Effects, send } from './effects.ts';
 import type { Rules } from './rules.ts';
-import { headerOf, type Piece, pieceBytes } from '../../../consensus/log/snapshot.ts';
 import type { Progress, RaftState, Transmission } from './state.ts';
 
 /** Starts to send a snapshot to this follower, or resends the last chunk if it must be lost. */

@@ -4,9 +4,9 @@
  * are idle for too long are closed by the log's clock, so all nodes close them at the same entry.
  */
 import { hashWords } from '../../../base/digest.ts';
-import type { Micros } from '../../../protocol.ts';
 import type { Result, SessionId } from '../../../consensus/log/command.ts';
 import type { SessionPiece } from '../../../consensus/log/snapshot.ts';
+import type { Micros } from '../../../protocol.ts';
 
 export interface Session {
   readonly id: SessionId;

@@ -3,11 +3,11 @@
  * "Rules for All Servers". All message handlers use these functions.
  */
 import { assert } from '../../../base/assert.ts';
+import type { Term } from '../../../consensus/log/position.ts';
+import { refuse } from '../../../consensus/log/refusals.ts';
 import type { NodeId } from '../../../protocol.ts';
 import { cancelHeartbeatTimer, type Effects, hardState, persist, reply } from './effects.ts';
 import { endTransfer } from './leadership-transfer.ts';
-import type { Term } from '../../../consensus/log/position.ts';
-import { refuse } from '../../../consensus/log/refusals.ts';
 import type { RaftState } from './state.ts';
 
 /**

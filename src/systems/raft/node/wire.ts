@@ -3,8 +3,8 @@ import { unreachable } from '../../../base/assert.ts';
 import { combined, digestJson, type Sink } from '../../../base/digest.ts';
 import type { Result } from '../../../consensus/log/command.ts';
 import type { Entry } from '../../../consensus/log/entry.ts';
-import type { Message } from './messages.ts';
 import { hashPiece, hashSnapshot, headerBytes, type Piece, pieceBytes } from '../../../consensus/log/snapshot.ts';
+import type { Message } from './messages.ts';
 
 /**
  * The approximate size in a compact binary encoding: one byte for the type, four for each number, one for

@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import { present } from '../../../../src/base/assert.ts';
 import { findProfile } from '../../../../src/run/plans/profile.ts';
-import { run } from '../../../../src/run/run.ts';
 import { drawCase } from '../../../../src/run/plans/swarm.ts';
+import { run } from '../../../../src/run/run.ts';
 import type { Channel } from '../../../../src/runtimes/binary-interface/channel.ts';
-import { foreignLibrary } from '../../../../src/systems/library/binary/foreign-library.ts';
 import { EFFECT, EVENT, RECORD } from '../../../../src/runtimes/binary-interface/codes.ts';
 import { VERSION } from '../../../../src/runtimes/binary-interface/table.ts';
 import { RequestWriter } from '../../../../src/runtimes/binary-interface/wire.ts';
+import { foreignLibrary } from '../../../../src/systems/library/binary/foreign-library.ts';
 
 /**
  * A library whose nodes only count their starts, as a value on their disks. `requests` gets the event `start` of each

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { trapped } from '../../../../src/io/trap.ts';
-import { onVirtualTime } from '../../../../src/systems/library/virtual-time/virtual-time.ts';
-import { run, type Outcome } from '../../../../src/run/run.ts';
 import { drawCase } from '../../../../src/run/plans/swarm.ts';
+import { run, type Outcome } from '../../../../src/run/run.ts';
 import { raftLibrary } from '../../../../src/systems/library/system.ts';
+import { onVirtualTime } from '../../../../src/systems/library/virtual-time/virtual-time.ts';
 import { written } from '../../../support/javascript-program.ts';
 
 const SMALL_RAFT = {

@@ -4,8 +4,8 @@ import { verdictOf } from '../../../../src/history/judge/judge.ts';
 import type { Level } from '../../../../src/history/judge/judgement.ts';
 import { type Answer, type Call, type Value, valueModel } from '../../../../src/history/judge/models.ts';
 import type { Service } from '../../../../src/systems/maelstrom/services/service.ts';
-import type { JsonObject } from '../../../../src/systems/maelstrom/vocabulary.ts';
 import { SERVICE_NAMES, serviceNamed } from '../../../../src/systems/maelstrom/services/services.ts';
+import type { JsonObject } from '../../../../src/systems/maelstrom/vocabulary.ts';
 
 function service(name: string): Service {
   const found = serviceNamed(name);

@@ -3,12 +3,12 @@
 
 import { describe, expect, test } from 'vitest';
 import { present } from '../../../../src/base/assert.ts';
+import { createEntry } from '../../../../src/consensus/log/entry.ts';
+import { defaultSettings } from '../../../../src/consensus/log/settings.ts';
 import type { Damaged } from '../../../../src/protocol.ts';
 import { journalMutants } from '../../../../src/systems/raft/mutants/journal-mutants.ts';
 import { variantProtocol } from '../../../../src/systems/raft/mutants/raft-variant.ts';
-import { createEntry } from '../../../../src/consensus/log/entry.ts';
 import type { JournalRecord } from '../../../../src/systems/raft/node/journal.ts';
-import { defaultSettings } from '../../../../src/consensus/log/settings.ts';
 import type { Term } from '../../../../src/systems/raft/node/state.ts';
 import { entriesOf } from '../../../support/raft-node.ts';
 

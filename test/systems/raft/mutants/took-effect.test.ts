@@ -7,10 +7,10 @@ import { drive } from '../../../../src/kernel/drive.ts';
 import { packRecording } from '../../../../src/report/recording/pack.ts';
 import { recordRun } from '../../../../src/report/recording/record-run.ts';
 import { unpackRecording } from '../../../../src/report/recording/unpack.ts';
-import { makeChoices, type Outcome, outcomeOf, prepare, run } from '../../../../src/run/run.ts';
 import { drawCase } from '../../../../src/run/plans/swarm.ts';
-import { raftSystem } from '../../../../src/systems/raft/system.ts';
+import { makeChoices, type Outcome, outcomeOf, prepare, run } from '../../../../src/run/run.ts';
 import type { System } from '../../../../src/system-interface/system.ts';
+import { raftSystem } from '../../../../src/systems/raft/system.ts';
 
 const profile = present(raftSystem.profiles[0], 'a profile');
 const caseOf = (mutant?: string) => drawCase(raftSystem, profile, 3, 'end', mutant === undefined ? {} : { mutant });

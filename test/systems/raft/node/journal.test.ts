@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assert } from '../../../../src/base/assert.ts';
-import type { Damaged } from '../../../../src/protocol.ts';
 import { createEntry } from '../../../../src/consensus/log/entry.ts';
-import { type JournalRecord, recover, supersedes } from '../../../../src/systems/raft/node/journal.ts';
 import { unchanged } from '../../../../src/consensus/log/log.ts';
+import type { Damaged } from '../../../../src/protocol.ts';
+import { type JournalRecord, recover, supersedes } from '../../../../src/systems/raft/node/journal.ts';
 import { slot, snapshotOf } from '../../../support/raft-cluster.ts';
 
 const vote = (term: number, votedFor: number | null): JournalRecord => ({ type: 'hardState', term, votedFor });

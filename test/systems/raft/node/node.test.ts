@@ -1,9 +1,9 @@
 // The node as a whole: it is safe under any schedule, it is deterministic, and the cluster recovers
 // afterwards. Tests for single sentences of the paper are in test/paper/.
 import { describe, expect, test } from 'vitest';
+import { defaultSettings } from '../../../../src/consensus/log/settings.ts';
 import { createRaft } from '../../../../src/systems/raft/node/node.ts';
 import { rules, type Rules } from '../../../../src/systems/raft/node/rules.ts';
-import { defaultSettings } from '../../../../src/consensus/log/settings.ts';
 import type { RaftState } from '../../../../src/systems/raft/node/state.ts';
 import { appendEntries, deliverAll, leader, requestVote, type TestNode } from '../../../support/raft-node.ts';
 import { logsMatch, storm } from '../../../support/storm.ts';

@@ -1,8 +1,8 @@
 // Majorities of one or two sets of voters, compared with a model that counts subsets.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { adopted } from '../../../../src/systems/raft/node/active-configuration.ts';
 import type { Configuration } from '../../../../src/consensus/log/configuration.ts';
+import { adopted } from '../../../../src/systems/raft/node/active-configuration.ts';
 import { isQuorum, quorumReached } from '../../../../src/systems/raft/node/quorum.ts';
 import { rules } from '../../../../src/systems/raft/node/rules.ts';
 import type { RaftState } from '../../../../src/systems/raft/node/state.ts';

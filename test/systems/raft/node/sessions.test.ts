@@ -2,8 +2,8 @@
 // different hashes.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Sessions } from '../../../../src/systems/raft/node/sessions.ts';
 import type { SessionPiece } from '../../../../src/consensus/log/snapshot.ts';
+import { Sessions } from '../../../../src/systems/raft/node/sessions.ts';
 
 /** Whether a session was idle for more than 100 microseconds. */
 const isExpired = (lastActiveUs: number, timeUs: number): boolean => timeUs - lastActiveUs > 100;

@@ -4,8 +4,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Command } from '../../../../src/consensus/log/command.ts';
 import { createEntry, type Entry } from '../../../../src/consensus/log/entry.ts';
-import { rules } from '../../../../src/systems/raft/node/rules.ts';
 import { defaultSettings } from '../../../../src/consensus/log/settings.ts';
+import { rules } from '../../../../src/systems/raft/node/rules.ts';
 import { type Applied, StateMachine } from '../../../../src/systems/raft/node/state-machine.ts';
 import { command } from '../../../support/commands.ts';
 

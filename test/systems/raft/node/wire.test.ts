@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Sink } from '../../../../src/base/digest.ts';
-import type { Message } from '../../../../src/systems/raft/node/messages.ts';
 import type { SnapshotHeader } from '../../../../src/consensus/log/snapshot.ts';
+import type { Message } from '../../../../src/systems/raft/node/messages.ts';
 import { fingerprintMessage, fingerprintResult, isBulk, messageBytes } from '../../../../src/systems/raft/node/wire.ts';
 import { configuration, entry, chunk, received, slot, snapshotOf } from '../../../support/raft-cluster.ts';
 import {

@@ -4,9 +4,9 @@
  */
 import type { Adopted } from '../../../../consensus/log/configuration.ts';
 import type { Log } from '../../../../consensus/log/log.ts';
-import type { InstallSnapshotReply } from '../messages.ts';
 import type { LogIndex } from '../../../../consensus/log/position.ts';
 import type { Piece, Snapshot, SnapshotHeader } from '../../../../consensus/log/snapshot.ts';
+import type { InstallSnapshotReply } from '../messages.ts';
 import type { Progress, RaftState, Reception, Transmission } from '../state.ts';
 
 type State = Readonly<RaftState>;
