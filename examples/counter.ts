@@ -149,8 +149,9 @@ function inspect(_settings: Settings, moment: Moment): Inspection {
 
 function parseSettings(value: unknown): Parsed<Settings> {
   const gossipUs: unknown = typeof value === 'object' && value !== null ? Reflect.get(value, 'gossipUs') : undefined;
-  if (typeof gossipUs === 'number' && Number.isSafeInteger(gossipUs) && gossipUs > 0)
+  if (typeof gossipUs === 'number' && Number.isSafeInteger(gossipUs) && gossipUs > 0) {
     return { ok: true, value: { gossipUs } };
+  }
   return { ok: false, problems: [{ path: 'gossipUs', problem: 'must be a positive whole number', value: gossipUs }] };
 }
 

@@ -88,8 +88,9 @@ function campaign() {
 function askForVotes(wanted) {
   if (role !== 'candidate' || term !== wanted) return;
   for (const other of others) {
-    if (!votes.has(other))
+    if (!votes.has(other)) {
       send(other, { type: 'request_vote', term, last: log.length - 1, last_term: log.at(-1).term });
+    }
   }
   setTimeout(askForVotes, HEARTBEAT_MS, wanted);
 }
@@ -142,8 +143,9 @@ function apply() {
 function execute({ type, key, value, from, to }) {
   if (type !== 'write' && !store.has(key)) return { type: 'error', code: 20, text: 'no such key' };
   if (type === 'read') return { type: 'read_ok', value: store.get(key) };
-  if (type === 'cas' && store.get(key) !== from)
+  if (type === 'cas' && store.get(key) !== from) {
     return { type: 'error', code: 22, text: `the value is ${store.get(key)}` };
+  }
   store.set(key, type === 'cas' ? to : value);
   return { type: `${type}_ok` };
 }

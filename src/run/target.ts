@@ -26,8 +26,9 @@ export function findTarget(testCase: Case, system: System, checker?: string): Vi
     const aimed = { ...testCase, stopAt };
     const outcome = run(aimed, system);
     const found = checker === undefined ? meant(outcome.violations, 'outcome') : outcome.violations.find(wanted);
-    if (found !== undefined)
+    if (found !== undefined) {
       return { violation: found, testCase: checker === undefined ? { ...aimed, stopAt: found.class } : aimed, outcome };
+    }
     if (outcome.violations.length === 0) return null;
   }
   return null;

@@ -122,10 +122,11 @@ describe('a system', () => {
     );
     expect(code).toBe(1);
     expect(campaign).toMatchObject({ system: 'raft', seeds: 2, failed: 2 });
-    if (sameRuns)
+    if (sameRuns) {
       expect(campaign.signatures.map(({ signature }) => signature)).toEqual([
         'one-vote-per-term/two-votes-in-one-term[ownVote]',
       ]);
+    }
   });
 });
 

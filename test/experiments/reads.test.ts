@@ -54,12 +54,13 @@ describe('in chaos', () => {
 
   test('the other ways are fresh in the same runs', () => {
     for (const way of ['log', 'readIndex', 'lease', 'follower'] as const) {
-      for (let seed = 0; seed < 2; seed++)
+      for (let seed = 0; seed < 2; seed++) {
         expect(readChaos({ type: 'read-chaos', seed, way })).toMatchObject({
           stale: 0,
           verdict: 'ok',
           violation: null,
         });
+      }
     }
   });
 });

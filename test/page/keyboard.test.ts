@@ -19,8 +19,9 @@ describe('a key', () => {
   });
 
   test("with control, command or alt is the browser's", () => {
-    for (const held of ['ctrlKey', 'metaKey', 'altKey'])
+    for (const held of ['ctrlKey', 'metaKey', 'altKey']) {
       expect(actionOfKey({ ...plain, key: 'f', [held]: true })).toBeNull();
+    }
   });
 
   test('that only shift makes is taken with shift down', () => {

@@ -82,8 +82,9 @@ export function isOrderable(
     if (failed.has(position)) return false;
     const found = operations.some(({ input, output, isOpen }, number) => {
       const mayCome = at(before, number).every((earlier) => placed.has(earlier) || at(operations, earlier).isOpen);
-      if (placed.has(number) || !mayCome || [...placed].some((other) => at(before, other).includes(number)))
+      if (placed.has(number) || !mayCome || [...placed].some((other) => at(before, other).includes(number))) {
         return false;
+      }
       const next = model.step(present(states.get(input.key), 'a key of the history'), input, output, isOpen);
       if (next === IMPOSSIBLE) return false;
       return goOn(new Set([...placed, number]), new Map([...states, [input.key, next]]));

@@ -297,8 +297,9 @@ function apply(state: State, commit: number, effects: Effects): void {
     const index = ++state.applied;
     if (command?.type === 'put') state.data.set(command.key, command.value);
     let stateHash = 0;
-    for (const text of [...state.data].flat())
+    for (const text of [...state.data].flat()) {
       for (const letter of text) stateHash = (stateHash * 31 + letter.charCodeAt(0)) | 0;
+    }
     if (command !== null) effects.push({ type: 'apply', index, command, stateHash });
     const request = state.waiting.get(index);
     if (request === undefined || command === null) continue;

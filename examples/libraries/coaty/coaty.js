@@ -49,8 +49,9 @@ function start(host) {
     else host.write(recordsOf(ready));
     if (!ready.hardState.isEmptyHardState()) storage.SetHardState(ready.hardState);
     storage.Append(ready.entries);
-    for (const message of ready.messages)
+    for (const message of ready.messages) {
       if (message.to !== '') host.send(Number(message.to), message, meaningOf(message));
+    }
     for (const { index, data } of ready.committedEntries) host.apply(index, data);
     node.advance(ready);
     proceed();

@@ -180,9 +180,9 @@ export class CampaignFold {
   private appendGroups({ groups, findings }: FoldState): void {
     for (const { signature, ...group } of groups) {
       if (this.groups.has(signature)) continue;
-      if (this.groups.size < MOST_SIGNATURES)
+      if (this.groups.size < MOST_SIGNATURES) {
         this.groups.set(signature, { signature, ...group, count: 0, isSeen: false });
-      else this.ungrouped += group.count;
+      } else this.ungrouped += group.count;
     }
     // The other fold keeps the first findings of each signature, so the rank of a finding within its group is
     // known.
@@ -192,8 +192,9 @@ export class CampaignFold {
       const group = this.groups.get(signature);
       const place = (places.get(signature) ?? 0) + 1;
       places.set(signature, place);
-      if (group !== undefined && isWanted(group, group.count + place, finding.seen !== null))
+      if (group !== undefined && isWanted(group, group.count + place, finding.seen !== null)) {
         this.findings.push(finding);
+      }
     }
     for (const { signature, count, isSeen } of groups) {
       const group = this.groups.get(signature);

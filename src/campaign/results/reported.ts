@@ -23,8 +23,9 @@ export function reportedViolation(
   if (first === undefined || known.size === 0) return first;
   // A known failure ended the run. The other violations led to it, or are what clients observed of it. This
   // does not hold for a broken rule, after which another violation may be new.
-  if (known.has(first.signature) && first.class !== 'rule' && stopAt !== 'end' && reaches([first], stopAt))
+  if (known.has(first.signature) && first.class !== 'rule' && stopAt !== 'end' && reaches([first], stopAt)) {
     return first;
+  }
   const ofKnown = violations.filter(({ signature }) => known.has(signature));
   const others = violations.filter((each) => !ofKnown.some((other) => other === each || isSameFailure(other, each)));
   return select(others) ?? select(ofKnown) ?? first;
@@ -35,8 +36,9 @@ export function reportedViolation(
  * or one involves the event of the other.
  */
 function isSameFailure(one: Violation, other: Violation): boolean {
-  if (one.class === 'rule' || other.class === 'rule' || (one.class !== 'client' && other.class !== 'client'))
+  if (one.class === 'rule' || other.class === 'rule' || (one.class !== 'client' && other.class !== 'client')) {
     return false;
+  }
   return (
     one.event === other.event ||
     one.involves?.includes(other.event) === true ||

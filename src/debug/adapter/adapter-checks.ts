@@ -176,8 +176,9 @@ function changedMessage(system: System, seeds: number): Found | null {
   for (let seed = 0; seed < seeds; seed++) {
     const testCase = caseOf(system, 'default', seed);
     const thrown = run(testCase, strict).violations.find(({ checker }) => checker === 'no-exception');
-    if (thrown !== undefined && run(testCase, system).violations.length === 0)
+    if (thrown !== undefined && run(testCase, system).violations.length === 0) {
       return { problem: thrown.message, seen: { seed, profile: 'default' } };
+    }
   }
   return null;
 }
@@ -233,8 +234,9 @@ function cannotRestart(system: System, seeds: number): Found | null {
       // A node that never joined has written nothing.
       for (let length = 0; length <= records.length; length += Math.max(1, Math.ceil(records.length / PREFIXES))) {
         const problem = restartProblem(system, testCase, node, records.slice(0, length));
-        if (problem !== null)
+        if (problem !== null) {
           return { problem: `Node ${node} does not start from the first ${length} writes of its journal: ${problem}` };
+        }
       }
     }
   }
@@ -273,8 +275,9 @@ function restartProblem(system: System, { plan }: Case, id: NodeId, recovered: r
 function forgotten({ disk, library, log }: HostedNode): string | null {
   const { term, vote, commit } = library.status();
   if (term < disk.term) return `it is in term ${term}, but its disk says term ${disk.term}`;
-  if (term === disk.term && vote !== disk.vote)
+  if (term === disk.term && vote !== disk.vote) {
     return `its vote is ${vote ?? 'none'}, but its disk says ${disk.vote ?? 'none'}`;
+  }
   return commit > log.lastIndex ? `it has committed index ${commit} of a log that ends at ${log.lastIndex}` : null;
 }
 
@@ -304,8 +307,9 @@ function wrongTimeout(system: System): Found | null {
     );
     const ticks = node.nowUs / tickUs;
     node.stop();
-    if (!isOver)
+    if (!isOver) {
       return { problem: `A node that hears from nobody did not start an election within ${4 * electionTicks} ticks.` };
+    }
     if (ticks < electionTicks - 1 || ticks > 2 * electionTicks + 1) {
       return {
         problem:

@@ -178,13 +178,15 @@ function originsOfHappening(
   const { event, cause, happenings } = traced;
   const { type } = happening;
   if (type === 'crashed') return [{ type: 'crash', node: happening.node, traced }];
-  if (type === 'returned')
+  if (type === 'returned') {
     return [...callItem(happening.client, happening.operation, index), ...eventItem(cause, index)];
+  }
   if (type === 'stepped' && happening.event.type === 'request') return causeItem(cause, index);
   // The node sends this message only after a write is durable. The message answers the last one that the node
   // received from the receiver.
-  if (type === 'sent' && happenings[0]?.type === 'durable')
+  if (type === 'sent' && happenings[0]?.type === 'durable') {
     return heardItem(happening.node, happening.to, event, index);
+  }
   if (type === 'sent') return keptRequest(happening.node, happening.to, traced, index);
   if (type !== 'did' || happening.effect.type !== 'reply') return [];
   return standingItems(happening.node, answersNeed, index.endOf(event), index);

@@ -294,8 +294,9 @@ export class Cluster {
       );
     }
     const found = condition();
-    if (!isSome(found))
+    if (!isSome(found)) {
       return this.checks.failed(description, 'the condition changed its result when it was evaluated again');
+    }
     this.requests.endWait();
     this.checks.passed(description, `after ${Math.round((this.nowMs - startMs) * 1000) / 1000} ms`);
     return found;

@@ -126,8 +126,9 @@ export class ScenarioWorld {
   private recordViolations(): void {
     for (const stage of this.stages) {
       const { violations } = stage.script;
-      for (const violation of violations.slice(stage.recordedViolations))
+      for (const violation of violations.slice(stage.recordedViolations)) {
         this.story.push({ type: 'violation', violation });
+      }
       stage.recordedViolations = violations.length;
     }
   }

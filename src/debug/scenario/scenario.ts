@@ -51,13 +51,14 @@ export function playScenario(played: Scenario, options: PlayOptions = {}): Scena
       world.record('play must not return a promise', false, 'a scenario runs synchronously; write it without async');
     }
   } catch (error) {
-    if (!(error instanceof ScriptEnded))
+    if (!(error instanceof ScriptEnded)) {
       world.record('the script ran to its end', false, `it threw ${describeError(error)}`);
-    else if (!world.hasFailed) world.record('the script ran to its end', false, error.message);
+    } else if (!world.hasFailed) world.record('the script ran to its end', false, error.message);
   }
   const { checks, story } = world;
-  if (checks.length === 0)
+  if (checks.length === 0) {
     world.record('the scenario has a check', false, 'it has none; add world.expect or cluster.until');
+  }
   const clusters = world.finish();
   const violations = clusters.flatMap((cluster) => cluster.violations);
   return {

@@ -92,8 +92,9 @@ function* shrinkOnce(from: FailingCase, system: System): Conversation {
   if (written === null || Object.keys(written.testCase.choices.overrides).length > MANY_DECISIONS) {
     smaller = yield* shrinkWorld(from, system);
     const rewritten = yield* writeOut(smaller, system);
-    if (rewritten !== null && (written === null || isSmaller(rewritten.testCase, written.testCase)))
+    if (rewritten !== null && (written === null || isSmaller(rewritten.testCase, written.testCase))) {
       written = rewritten;
+    }
   }
   return written === null ? smaller : yield* shrinkEvents(written, system);
 }

@@ -40,9 +40,8 @@ export class LeaderCompleteness implements Checker {
         leader,
         index,
         'commit',
-        `Node ${node.id}, the leader of term ${node.currentTerm}, committed index ${index}, but the log of node ${
-          leader.id
-        }, the leader of term ${leader.currentTerm},`,
+        `Node ${node.id}, the leader of term ${node.currentTerm}, committed index ${index}, ` +
+          `but the log of node ${leader.id}, the leader of term ${leader.currentTerm},`,
       );
       return;
     }

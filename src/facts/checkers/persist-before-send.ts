@@ -126,9 +126,8 @@ const WRONG_ACKS: { readonly [clause in AckClause]: (journal: JournalView, match
   'entry-not-written': ({ log }) => `, but the log in its journal ends at index ${log.lastIndex}`,
   'other-entry-written': () => ', but its journal differs from its log in memory up to that index',
   'entry-not-durable': (journal, matchIndex) =>
-    ` before that entry was on disk (it is record ${journal.positionOf(
-      matchIndex,
-    )} of its journal, of which ${journal.durableLength} were durable)`,
+    ` before that entry was on disk (it is record ${journal.positionOf(matchIndex)} of its journal, ` +
+    `of which ${journal.durableLength} were durable)`,
 };
 
 function isShown({ firstIndex, lastIndex }: LogView, index: number): boolean {

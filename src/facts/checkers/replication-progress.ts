@@ -43,9 +43,8 @@ export class ReplicationProgress implements Checker {
       this.reportViolation(
         node,
         'match-never-held',
-        `raised matchIndex of node ${follower} from ${previous} to ${
-          matchIndex
-        }, but that node has never had the leader's log on disk up to there`,
+        `raised matchIndex of node ${follower} from ${previous} to ${matchIndex}, ` +
+          `but that node has never had the leader's log on disk up to there`,
       );
     }
   }

@@ -153,9 +153,9 @@ export class RequestsAreAnswered implements Checker {
       checker: this,
       clause: 'no-answer',
       kinds: [kind],
-      message: `Node ${id} has not answered ${NAMES[kind]}. For ${
-        (moment.nowUs - this.sinceUs) / 1000
-      } ms, the cluster had a leader, no fault occurred, and nothing happened that the request had to wait for.`,
+      message:
+        `Node ${id} has not answered ${NAMES[kind]}. For ${(moment.nowUs - this.sinceUs) / 1000} ms, ` +
+        'the cluster had a leader, no fault occurred, and nothing happened that the request had to wait for.',
       source: 'Raft §8, §5.4.3',
       node: id,
       involves: known(event),

@@ -84,9 +84,8 @@ export class RoleChanges implements Checker {
       node,
       'wrong-leader-named',
       'follow',
-      `Node ${id} regards node ${leader ?? 'none'} as the leader of term ${
-        currentTerm
-      }, but ${known === undefined ? 'no node' : `node ${known}`} became leader of that term.`,
+      `Node ${id} regards node ${leader ?? 'none'} as the leader of term ${currentTerm}, ` +
+        `but ${known === undefined ? 'no node' : `node ${known}`} became leader of that term.`,
     );
   }
 

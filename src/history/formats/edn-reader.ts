@@ -209,8 +209,9 @@ export class EdnReader {
   private map(): DataMap {
     const start = this.at;
     const entries = this.items(CLOSE_MAP);
-    if (entries.length % 2 === 1)
+    if (entries.length % 2 === 1) {
       this.refuse('a map must have a value for each key', this.text.slice(start, this.at), start);
+    }
     return { type: 'map', entries };
   }
 
@@ -359,8 +360,9 @@ export class EdnReader {
       (escape, hex: string | undefined, letter: string | undefined) => {
         if (hex !== undefined) return String.fromCharCode(parseInt(hex, 16));
         const meant = ESCAPES.get(letter ?? '');
-        if (meant === undefined)
+        if (meant === undefined) {
           this.refuse('a string may only contain the escapes \\t \\r \\n \\b \\f \\\\ \\" and \\uXXXX', escape, start);
+        }
         return meant ?? '';
       },
     );

@@ -44,15 +44,16 @@ export function* ednLinesEntries(text: string): Generator<Entry> {
     const entry = entryAt(reader, members, line);
     const behind = reader.at;
     const { problem } = reader;
-    if (problem === null && reader.peek() !== 0)
+    if (problem === null && reader.peek() !== 0) {
       yield problemEntry(line, 'each line must have a single map', text.slice(behind, end).trim());
-    else yield problem === null ? entry : problemEntry(line, problem.message, problem.found);
+    } else yield problem === null ? entry : problemEntry(line, problem.message, problem.found);
   }
 }
 
 function entryAt(reader: EdnReader, members: Members, line: number): Entry {
-  if (!reader.enterMap())
+  if (!reader.enterMap()) {
     return problemEntry(line, `an operation must be a map such as ${EXAMPLE}`, dataText(reader.read()));
+  }
   members.clear();
   while (!reader.leaveMap()) {
     const key = reader.read();
@@ -63,8 +64,9 @@ function entryAt(reader: EdnReader, members: Members, line: number): Entry {
   }
   const { process, type, f, value, key, time, isFinal, repeated } = members;
   if (repeated !== null) return problemEntry(line, `an operation must have only one ${repeated}`, members.text());
-  if (type === undefined && process === undefined)
+  if (type === undefined && process === undefined) {
     return problemEntry(line, `an operation must be a map such as ${EXAMPLE}`, members.text());
+  }
   if (typeof process === 'object' && wordOf(process) !== null) return OTHER;
   if (process !== undefined && !isProcess(process)) {
     return problemEntry(
@@ -74,8 +76,9 @@ function entryAt(reader: EdnReader, members: Members, line: number): Entry {
     );
   }
   const word = wordOf(type);
-  if (word === null || !isType(word))
+  if (word === null || !isType(word)) {
     return problemEntry(line, 'the :type must be :invoke, :ok, :fail or :info', dataText(type ?? null));
+  }
   const name = f === undefined && isList(value) ? 'txn' : wordOf(f);
   if (name === null) return problemEntry(line, 'an operation must have an :f, such as :read', dataText(f ?? null));
   return {

@@ -43,11 +43,12 @@ export function* jsonObjects(text: string): Generator<JsonObject> {
     else if (members !== Object.keys(content).length) yield refuse('an object must not have the same member twice');
     else yield { ok: true, line, content };
   }
-  if (scanner.isOpen)
+  if (scanner.isOpen) {
     yield {
       ok: false,
       problem: historyProblem(scanner.line, 'the array is not closed: the file is cut off', 'the end of the text'),
     };
+  }
 }
 
 function objectIn(text: string): Readonly<Record<string, unknown>> | null {

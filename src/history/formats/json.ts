@@ -52,8 +52,9 @@ function eventEntry(members: Members, line: number, process: number | null): Ent
   const type = TYPES.get(word) ?? word;
   if (!isType(type)) return problemEntry(line, 'type must be "invoke", "ok", "fail" or "info"', shown(given));
   const name = nameOf(members);
-  if (name === null)
+  if (name === null) {
     return problemEntry(line, 'operation must be a name such as "read" or "write"', shown(members.name));
+  }
   const time = timeOf(members.time) ?? null;
   if (time !== null && typeof time !== 'number') return problemEntry(line, 'time must be a number', shown(time));
   return {
@@ -78,11 +79,13 @@ function operationEntry(members: Members, line: number, process: number | null):
   const end = timeOf(members.end) ?? null;
   // Some tools use `type` for the name of the operation.
   const name = nameOf(members) ?? (typeof type === 'string' && !isType(type) ? type : null);
-  if (name === null)
+  if (name === null) {
     return problemEntry(line, 'operation must be a name such as "read" or "write"', shown(members.name));
+  }
   if (typeof start !== 'number') return problemEntry(line, 'start must be a number', shown(start));
-  if (end !== null && typeof end !== 'number')
+  if (end !== null && typeof end !== 'number') {
     return problemEntry(line, 'end must be a number, or null for an operation without a result', shown(end));
+  }
   if (end !== null && end < start) return problemEntry(line, `end must not be before start (${start})`, shown(end));
   const isRead = name === 'read' || name === 'get';
   const common = { line, process, key: key ?? undefined, isFinal: final === true };

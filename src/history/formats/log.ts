@@ -47,8 +47,9 @@ export function* logEntries(text: string): Generator<Entry> {
 /** Returns null if the line does not describe an operation. */
 function entryOf(content: string, parts: RegExpExecArray | null, line: number): Entry | null {
   const [, , who = '', type = '', name = '', rest = ''] = parts ?? [];
-  if (!isType(type))
+  if (!isType(type)) {
     return BEGINNING.test(content) ? problemEntry(line, `an operation must look like ${LOG_EXAMPLE}`, content) : null;
+  }
   if (who.startsWith(':')) return OTHER;
   const process = Number(who);
   if (!Number.isSafeInteger(process)) return problemEntry(line, 'the process must be a whole number up to 2^53', who);
@@ -67,8 +68,9 @@ function entryOf(content: string, parts: RegExpExecArray | null, line: number): 
   }
   // A reason can be in the place of the value.
   if (type === 'fail' || type === 'info') return { ...common, type, value: undefined };
-  if (found === null || (name === 'read' && nameText(found.value).startsWith(':')))
+  if (found === null || (name === 'read' && nameText(found.value).startsWith(':'))) {
     return problemEntry(line, 'expected a value: nil, a number, a list or a string', rest.trim());
+  }
   return { ...common, type, value: found.value };
 }
 

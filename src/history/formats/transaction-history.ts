@@ -62,30 +62,33 @@ function accessesOf(
   const steps = wasAnswered ? returned : asked;
   const line = (wasAnswered ? answer?.line : undefined) ?? call.line;
   // A transaction without steps can be written as nil.
-  if (steps === null || steps === undefined)
+  if (steps === null || steps === undefined) {
     return steps === null && !(isList(asked) && asked.length > 0)
       ? []
       : historyProblem(line, 'a transaction must have a value such as [[:r 1 nil] [:append 2 3]]');
-  if (!isList(steps))
+  }
+  if (!isList(steps)) {
     return historyProblem(line, 'a transaction must be a list of steps such as [:r 1 nil]', dataText(steps));
+  }
   const accesses: Access[] = [];
   for (const step of steps) {
-    if (!isList(step) || step.length < 2 || step.length > 3)
+    if (!isList(step) || step.length < 2 || step.length > 3) {
       return historyProblem(line, 'a step of a transaction must look like [:r 1 nil]', dataText(step));
+    }
     const [name, key = null, value = null] = step;
     const word = wordOf(name) ?? '';
     if (WRITES[type].has(word)) accesses.push({ type: 'write', key: tokenOf(key), value: tokenOf(value) });
-    else if (word !== 'r' && word !== 'read')
+    else if (word !== 'r' && word !== 'read') {
       return historyProblem(
         line,
         `a step of a transaction on ${type} must be ${type === 'lists' ? ':r or :append' : ':r or :w'}`,
         dataText(step),
       );
-    else if (!wasAnswered) continue;
+    } else if (!wasAnswered) continue;
     else if (type === 'registers') accesses.push({ type: 'read', key: tokenOf(key), seen: tokenOf(value) });
-    else if (value === null || isList(value))
+    else if (value === null || isList(value)) {
       accesses.push({ type: 'read-list', key: tokenOf(key), seen: value === null ? [] : value.map(tokenOf) });
-    else return historyProblem(line, 'a read must return a list', dataText(step));
+    } else return historyProblem(line, 'a read must return a list', dataText(step));
   }
   return accesses;
 }

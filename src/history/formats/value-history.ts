@@ -65,8 +65,9 @@ class Reader {
     const { process, result, call: mention, answer } = recorded;
     const call = this.callOf(recorded);
     if (call === null || result === 'fail') return null;
-    if (result !== 'ok' || answer === null)
+    if (result !== 'ok' || answer === null) {
       return { process, input: call, output: null, isOpen: true, call: mention, answer: null };
+    }
     const output = this.answerTo(call, recorded);
     if (output === undefined) return null;
     return { process, input: call, output, isOpen: false, call: mention, answer };
@@ -117,8 +118,9 @@ class Reader {
         return { type, key, value: scalarOf(value) };
       case 'cas': {
         const [expected, next, ...more] = isList(value) ? value : [];
-        if (expected === undefined || next === undefined || more.length > 0)
+        if (expected === undefined || next === undefined || more.length > 0) {
           return this.refuse(line, 'the value of a cas must be [expected new]', dataText(value ?? null));
+        }
         this.writesCollections ||= isCollection(next);
         return { type, key, expected: scalarOf(expected), value: scalarOf(next) };
       }
@@ -207,7 +209,8 @@ function repeats(asked: Data | undefined, returned: Data): boolean {
     returned.length === 2 &&
     asked[0] === returned[0] &&
     asked[1] === returned[1]
-  )
+  ) {
     return true;
+  }
   return asked !== undefined && dataText(asked) === dataText(returned);
 }

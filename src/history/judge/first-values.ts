@@ -35,8 +35,9 @@ function candidatesOf({ operations, events }: History<Call, Answer>): readonly V
     else if (value !== undefined) written.add(value);
   }
   const unwritten = operations.map(foundBy).find((value) => value !== undefined && !written.has(value));
-  if (unwritten !== undefined)
+  if (unwritten !== undefined) {
     return appended.length === 0 ? [unwritten] : [unwritten, withoutEnds(unwritten, appended)];
+  }
   // The initial value may also have been written again later. Values that were read before the first write
   // are therefore candidates too.
   const firstWrite = events.findIndex((event) => event < 0 && operations[~event]?.input.type !== 'read');

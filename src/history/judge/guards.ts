@@ -116,8 +116,9 @@ function countOthers<State>(
   initial: State,
   find: Find<State>,
 ): void {
-  for (const left of [find(initial), ...guards.map((guard) => find(guard?.leaves))])
+  for (const left of [find(initial), ...guards.map((guard) => find(guard?.leaves))]) {
     if (left !== undefined) left.others++;
+  }
   for (const [i, guard] of guards.entries()) {
     const needed = at(operations, i).isOpen ? undefined : find(guard?.needs);
     if (needed !== undefined) needed.isNeeded = true;

@@ -40,8 +40,9 @@ function cycleIn(graph: Graph, steps: number): Ordered {
 
 function addReads({ keys }: Facts, edges: Edges): void {
   for (const [key, { writers, reads }] of keys.entries()) {
-    for (const { reader, version } of reads)
+    for (const { reader, version } of reads) {
       if (version !== INITIAL) edges.add(at(writers, version), reader, 'wr', key, version, version);
+    }
   }
 }
 

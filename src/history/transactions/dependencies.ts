@@ -18,8 +18,9 @@ export interface Part {
 /** Returns the whole history as a part, without the transactions in `excluded`. */
 export function wholeOf(facts: Facts, excluded: ReadonlySet<number> = new Set()): Part {
   const transactions = [...facts.hasHappened.keys()];
-  if (excluded.size > 0)
+  if (excluded.size > 0) {
     return partOf(facts, new Set(transactions.filter((transaction) => !excluded.has(transaction))));
+  }
   return { transactions, numbers: transactions, keys: [...facts.keys.keys()] };
 }
 
@@ -50,8 +51,9 @@ export function graphOf(
     const [one, other] = [int(part.numbers, from), int(part.numbers, to)];
     if (one !== -1 && other !== -1) edges.add(one, other, type, key, before, after);
   }
-  for (const key of part.keys)
+  for (const key of part.keys) {
     addVersions(at(facts.keys, key), key, at(orders, key), part.numbers, rules.countsReads, edges);
+  }
   return new Graph(part.transactions.length, nodes, edges);
 }
 
@@ -83,8 +85,9 @@ function addVersions(
     const writer = version === INITIAL ? -1 : int(numbers, int(writers, version));
     if (writer !== -1) edges.add(writer, number, 'wr', key, version, version);
     const overwriting = int(next, version === INITIAL ? writers.length : version);
-    if (overwriting !== INITIAL)
+    if (overwriting !== INITIAL) {
       edges.add(number, int(numbers, int(writers, overwriting)), 'rw', key, version, overwriting);
+    }
   }
 }
 

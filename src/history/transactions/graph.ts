@@ -66,8 +66,9 @@ export class Graph {
 
   targetsOf(node: number, visit: (target: number) => void): void {
     const end = int(this.first, node + 1);
-    for (let place = int(this.first, node); place < end; place++)
+    for (let place = int(this.first, node); place < end; place++) {
       visit(int(this.edges.targets, int(this.order, place)));
+    }
   }
 
   /**

@@ -89,12 +89,13 @@ class Observer {
     const last = seen.at(-1);
     if (last === undefined) return;
     const isOwn = later.some((access) => access.type === 'write' && access.key === key && access.value === last);
-    if (isOwn)
+    if (isOwn) {
       this.anomalies.add(
         'future-read',
         [reader],
         (name) => `${name(reader)} read ${tokenText(last)} from ${tokenText(key)} before it appended it`,
       );
+    }
   }
 
   /** Keeps the longest read. All other reads must be a prefix of it. */

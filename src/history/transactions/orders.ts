@@ -186,8 +186,9 @@ function withEarlier(
         version = path.pop()?.after;
       } else {
         path.push(next);
-        if (isPlaced.get(next.before) === false)
+        if (isPlaced.get(next.before) === false) {
           return { order, circle: path.slice(path.findIndex(({ after }) => after === next.before)) };
+        }
         version = next.before;
       }
     }

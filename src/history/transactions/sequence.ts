@@ -93,9 +93,11 @@ class Sequencer {
     }
     for (const [place, event] of facts.history.events.entries()) {
       if (event < 0) this.answers[~event] = place;
-      else
-        for (const { key, read } of at(this.touches, event))
+      else {
+        for (const { key, read } of at(this.touches, event)) {
           if (read !== null && read !== INITIAL) at(this.lastReads, key)[read] = place;
+        }
+      }
     }
   }
 
@@ -112,15 +114,17 @@ class Sequencer {
       if (event >= 0) this.call(event);
       else if (this.states[~event] === WAITING) this.carryOut(~event, 0);
     }
-    for (const [transaction, hasIt] of hasHappened.entries())
+    for (const [transaction, hasIt] of hasHappened.entries()) {
       if (hasIt && this.states[transaction] === WAITING) this.carryOut(transaction, 0);
+    }
     return { places: this.places, isRight: this.isRight };
   }
 
   private call(transaction: number): void {
     this.isCalled[transaction] = 1;
-    for (const { key, writes } of at(this.touches, transaction))
+    for (const { key, writes } of at(this.touches, transaction)) {
       if (writes.length > 0) at(this.pending, key).push(transaction);
+    }
   }
 
   private touchOf(transaction: number, key: number): Touch {

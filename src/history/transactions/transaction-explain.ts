@@ -83,11 +83,12 @@ function reasonOf(
   const name = tokenText(token);
   const valueOf = (version: number): string => tokenText(at(values, version));
   const isList = history.type === 'lists';
-  if (witness !== -1)
+  if (witness !== -1) {
     return (
       `${naming(witness)} had seen that ${one} wrote ${valueOf(before)} to ${name}, ` +
       `and read ${valueOf(after)} of ${other}`
     );
+  }
   switch (type) {
     case 'wr':
       return `${other} read ${valueOf(before)} from ${name}, which ${one} ${isList ? 'appended' : 'wrote'}`;
@@ -96,11 +97,12 @@ function reasonOf(
         ? `${other} appended ${valueOf(after)} to ${name} behind ${valueOf(before)} of ${one}`
         : `${other} wrote ${valueOf(after)} to ${name} over ${valueOf(before)} of ${one}`;
     case 'rw': {
-      if (isList)
+      if (isList) {
         return (
           `${one} read ${listText(values.slice(0, before + 1))} from ${name}, ` +
           `without ${valueOf(after)}, which ${other} appended`
         );
+      }
       const seen = before === INITIAL ? tokenText(history.initialOf(token)) : valueOf(before);
       return `${one} read ${seen} from ${name}, which ${other} overwrote with ${valueOf(after)}`;
     }

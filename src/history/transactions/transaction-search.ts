@@ -65,9 +65,9 @@ function modelOf({ type, initialOf }: TransactionHistory): Model<Store, Accesses
       const values = new Map(store.values);
       for (const access of accesses) {
         const value = valueOf({ values, text: '' }, access.key);
-        if (access.type === 'write')
+        if (access.type === 'write') {
           values.set(access.key, type === 'lists' ? [...value, access.value] : [access.value]);
-        else if (!isSame(access.type === 'read' ? [access.seen] : access.seen, value)) return IMPOSSIBLE;
+        } else if (!isSame(access.type === 'read' ? [access.seen] : access.seen, value)) return IMPOSSIBLE;
       }
       return accesses.some((access) => access.type === 'write') ? storeOf(values) : store;
     },

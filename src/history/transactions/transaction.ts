@@ -46,8 +46,9 @@ export function tokenText(token: Token): string {
  */
 export function lookalikeText(seen: Token, written: Iterable<Token>): string {
   const plain = (token: Token): string => tokenText(token).replaceAll('"', '');
-  for (const token of written)
+  for (const token of written) {
     if (plain(token) === plain(seen)) return ` (but somebody wrote ${tokenText(token)}: the recording mixes types)`;
+  }
   return '';
 }
 

@@ -33,8 +33,9 @@ export function collectWrites({ type, transactions, initialOf }: TransactionHist
       if (other !== undefined && at(transactions, other.transaction).outcome !== 'fail') {
         return { ok: false, repeated: { key, value, transactions: [other.transaction, transaction] } };
       }
-      if (type === 'registers' && value === initialOf(key))
+      if (type === 'registers' && value === initialOf(key)) {
         return { ok: false, repeated: { key, value, transactions: [transaction] } };
+      }
       const write = { transaction, isLast: true };
       ofKey.set(value, write);
       const before = last.get(key);

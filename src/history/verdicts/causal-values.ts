@@ -44,8 +44,9 @@ function transactionsOf(
   const writes = new Map<string, number>();
   for (const { input } of operations) {
     const written = writtenBy(input);
-    if (written !== undefined)
+    if (written !== undefined) {
       writes.set(nameOf(input.key, written), (writes.get(nameOf(input.key, written)) ?? 0) + 1);
+    }
   }
   const isPlain = (key: string, value: Value): boolean =>
     (writes.get(nameOf(key, value)) ?? 0) + Number(value === initialOf(key)) < 2;
@@ -57,12 +58,13 @@ function transactionsOf(
     const found = foundBy(operation);
     if (found !== undefined && isPlain(key, found)) accesses.push({ type: 'read', key, seen: tokenOf(found) });
     const written = input.type === 'cas' && !isOpen && output !== true ? undefined : writtenBy(input);
-    if (written !== undefined)
+    if (written !== undefined) {
       accesses.push({
         type: 'write',
         key,
         value: isPlain(key, written) ? tokenOf(written) : `${String(tokenOf(written))} (${number})`,
       });
+    }
     isComplete &&=
       input.type !== 'append' &&
       !(input.type === 'cas' && output === false) &&

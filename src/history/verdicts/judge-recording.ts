@@ -28,8 +28,9 @@ export type JudgedRecording = Judged & {
 export function judgeRecording(recording: Recording, request: JudgeRequest): JudgedRecording {
   const keying = keyingOf(recording.operations);
   const chosen = request.model ?? likelyModel(recording, keying);
-  if (typeof chosen === 'object' && 'message' in chosen)
+  if (typeof chosen === 'object' && 'message' in chosen) {
     return { ok: false, problem: chosen, model: null, level: null };
+  }
   const model = typeof chosen === 'string' ? MODELS[chosen] : chosen;
   const level = request.level ?? model.levels[0] ?? null;
   const problem = levelProblem(model, request.level) ?? initialProblem(model, request);

@@ -40,8 +40,9 @@ export function likelyModel(recording: Recording, keying: Keying): HistoryModelN
   const withSteps = operations.find(({ asked, returned }) => isSteps(asked) || isSteps(returned));
   if (withSteps !== undefined) return ambiguous(withSteps, 'rw-register or long-fork');
   const foreign = operations.find(({ name }) => registerOperation(name) === undefined);
-  if (foreign === undefined)
+  if (foreign === undefined) {
     return keying === 'none' && !names.has('append') && !names.has('delete') ? 'cas-register' : 'kv';
+  }
   const models = AMBIGUOUS.get(foreign.name);
   return models === undefined
     ? historyProblem(

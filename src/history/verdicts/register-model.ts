@@ -38,14 +38,16 @@ export function registerModel(name: ModelName): HistoryModel {
       const parsed = valueHistory(recording, { model: name, keying, format });
       if (!parsed.ok) return parsed;
       const { history, nilReads } = parsed;
-      if (initial.type === 'keys' && keying === 'none')
+      if (initial.type === 'keys' && keying === 'none') {
         return { ok: false, problem: historyProblem(0, 'the history has no keys; give --initial a single value') };
+      }
       const model = modelFor(name, history, subject, initial);
-      if (given === 'causal')
+      if (given === 'causal') {
         return withNilReads(
           withCauses(judgeCausalValues(history, model, bounds), () => causesOf(history, model, null)),
           nilReads,
         );
+      }
       const level = LEVELS.find((each) => each === given) ?? 'linearizable';
       const judged = judgeBySearch(history, model, level, bounds, (numbers) => sourcesOf(numbers, history));
       const fitsAnyStart = (): boolean =>

@@ -56,8 +56,9 @@ function firstTokens({ transactions }: TransactionHistory): TransactionHistory['
   );
   const first = new Map<Token, Token>();
   for (const access of accesses) {
-    if (access.type === 'read' && !first.has(access.key) && !written.has(nameOf(access.key, access.seen)))
+    if (access.type === 'read' && !first.has(access.key) && !written.has(nameOf(access.key, access.seen))) {
       first.set(access.key, access.seen);
+    }
   }
   return (key) => first.get(key) ?? null;
 }
@@ -105,11 +106,12 @@ function judgeRepeated(
   const searched = own ?? searchOrder(history, stronger, bounds);
   if (searched?.verdict === 'ok') return okVerdict(count, [note], searched.steps);
   if (searched?.verdict === 'unknown') return unknownVerdict(count, searched.unknown ?? '', [note], searched.steps);
-  if (own === null || searched === null)
+  if (own === null || searched === null) {
     return unknownVerdict(
       count,
       `the level ${level} can only be judged if each value is written once to a key; ${where}`,
     );
+  }
   const involved = (searched.counterexample?.operations ?? []).map(({ call }) =>
     history.transactions.findIndex((transaction) => transaction.call === call),
   );

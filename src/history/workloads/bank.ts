@@ -31,7 +31,7 @@ function judgeBank(recording: Recording, options: WorkloadOptions): WorkloadVerd
   let { total } = options;
   for (const number of numbersOf(recording, 'read', wasAnswered)) {
     const { returned, answer } = at(recording.operations, number);
-    if (!isMap(returned))
+    if (!isMap(returned)) {
       return {
         type: 'refused',
         problem: historyProblem(
@@ -40,18 +40,20 @@ function judgeBank(recording: Recording, options: WorkloadOptions): WorkloadVerd
           dataText(returned ?? null),
         ),
       };
+    }
     const balances: Balances = new Map(entriesOf(returned).map(([account, balance]) => [keyText(account), balance]));
     accounts ??= [...balances.keys()];
     first ??= number;
     const sum = sumOf(balances);
     total ??= sum;
     findings.push(...wrongBalances(balances, accounts, options.allowsNegativeBalances, number));
-    if (sum !== total)
+    if (sum !== total) {
       findings.push({
         name: 'wrong total',
         text: `the accounts hold ${sum} together, not ${total}`,
         operations: options.total === undefined ? [first, number] : [number],
       });
+    }
   }
   return accounts === null ? { type: 'unknown', reason: 'the accounts were never read' } : { type: 'judged', findings };
 }
@@ -70,12 +72,13 @@ function wrongBalances(
 ): readonly Finding[] {
   const findings: Finding[] = [];
   const add = (name: string, wrong: readonly string[], verb: readonly [string, string], what: string): void => {
-    if (wrong.length > 0)
+    if (wrong.length > 0) {
       findings.push({
         name,
         text: `${enumeratedWith(verb, wrong, 'account', 'accounts')} ${what}`,
         operations: [number],
       });
+    }
   };
   const entries = [...balances];
   add(

@@ -24,7 +24,7 @@ export const pnCounter: Workload = {
 function checkNumbers({ operations }: Recording, onlyGrows: boolean): WorkloadVerdict | null {
   for (const { name, asked, returned, result, call, answer } of operations) {
     const [value, line] = name === 'add' ? [asked, call.line] : [result === 'ok' ? returned : 0, answer?.line ?? 0];
-    if (typeof value !== 'number')
+    if (typeof value !== 'number') {
       return {
         type: 'refused',
         problem: historyProblem(
@@ -33,6 +33,7 @@ function checkNumbers({ operations }: Recording, onlyGrows: boolean): WorkloadVe
           dataText(value ?? null),
         ),
       };
+    }
     if (onlyGrows && name === 'add' && value < 0) {
       return {
         type: 'refused',
@@ -67,12 +68,13 @@ function judgeCounter({ operations, events }: Recording): WorkloadVerdict {
     } else {
       const seen = seenBy(operation);
       const from = least.get(number) ?? 0;
-      if (seen < from || seen > called)
+      if (seen < from || seen > called) {
         findings.push({
           name: 'impossible value',
           text: `a read returned ${seen}, but the adds allow only ${from === called ? from : `${from} to ${called}`}`,
           operations: [number],
         });
+      }
     }
   }
   return { type: 'judged', findings };
@@ -87,8 +89,9 @@ function judgePnCounter(recording: Recording): WorkloadVerdict {
   let sums = new Set([adds.filter(wasAnswered).reduce((sum, operation) => sum + amountOf(operation), 0)]);
   for (const operation of adds.filter(({ result }) => result === 'info' || result === null)) {
     sums = new Set([...sums].flatMap((sum) => [sum, sum + amountOf(operation)]));
-    if (sums.size > MOST_SUMS)
+    if (sums.size > MOST_SUMS) {
       return { type: 'unknown', reason: 'too many adds without a result: nearly every sum is possible' };
+    }
   }
   const reads = finalReads(recording);
   if (reads.length === 0) return { type: 'unknown', reason: 'the counter was not read after the last add' };
@@ -117,8 +120,9 @@ function finalReads(recording: Recording): readonly number[] {
     -1,
   );
   const last = new Map<number, number>();
-  for (const number of numbersOf(recording, 'read', wasAnswered))
+  for (const number of numbersOf(recording, 'read', wasAnswered)) {
     if (at(calls, number) > end) last.set(at(operations, number).process, number);
+  }
   return [...last.values()];
 }
 

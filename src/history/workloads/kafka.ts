@@ -50,8 +50,9 @@ function note(logs: Map<string, Log>, step: KafkaStep, number: number, operation
   const log = getOrAdd(logs, key, () => ({ key, attempts: new Map(), sent: [], polled: [] }));
   for (const { offset, value } of messages) {
     if (type === 'send' && operation.result !== 'fail') log.attempts.set(value, (log.attempts.get(value) ?? 0) + 1);
-    if (offset !== null && wasAnswered(operation))
+    if (offset !== null && wasAnswered(operation)) {
       (type === 'send' ? log.sent : log.polled).push({ offset, value, number });
+    }
   }
 }
 

@@ -25,7 +25,7 @@ function judgeLongFork(recording: Recording): WorkloadVerdict {
   for (const number of ['read', 'txn'].flatMap((name) => numbersOf(recording, name, wasAnswered))) {
     const { returned, answer } = at(recording.operations, number);
     const accesses = Array.isArray(returned) ? returned : [];
-    if (!accesses.every(isAccess))
+    if (!accesses.every(isAccess)) {
       return {
         type: 'refused',
         problem: historyProblem(
@@ -34,17 +34,19 @@ function judgeLongFork(recording: Recording): WorkloadVerdict {
           dataText(returned ?? null),
         ),
       };
+    }
     const reads = accesses.filter(([type]) => ['r', 'read'].includes(wordOf(type) ?? ''));
     const name = reads.map(keyOf).sort().join('\n');
     const found = reads.filter(([, , value]) => value !== null && value !== undefined);
     addTo(groups, name, { number, seen: new Set(found.map(keyOf)) });
     const strange = found.find((read) => written.size > 0 && written.get(keyOf(read)) !== dataText(read[2] ?? null));
-    if (strange !== undefined)
+    if (strange !== undefined) {
       findings.push({
         name: 'unwritten value',
         text: `a read returned ${dataText(strange[2] ?? null)} for ${keyOf(strange)}, which nobody wrote`,
         operations: [number],
       });
+    }
   }
   return { type: 'judged', findings: [...findings, ...[...groups.values()].flatMap(forkIn)] };
 }
@@ -54,8 +56,9 @@ function writtenValues({ operations }: Recording): ReadonlyMap<string, string> {
   const values = new Map<string, string>();
   for (const { asked } of operations) {
     for (const step of isList(asked) ? asked : []) {
-      if (isAccess(step) && ['w', 'write'].includes(wordOf(step[0]) ?? ''))
+      if (isAccess(step) && ['w', 'write'].includes(wordOf(step[0]) ?? '')) {
         values.set(keyOf(step), dataText(step[2] ?? null));
+      }
     }
   }
   return values;

@@ -42,18 +42,19 @@ function judgeQueue({ operations, events }: Recording): WorkloadVerdict {
     const count = inside.get(value) ?? 0;
     const before = past.get(value);
     if (count > 0) inside.set(value, count - 1);
-    else if (before !== undefined)
+    else if (before !== undefined) {
       findings.push({
         name: 'duplicate',
         text: `${value} was dequeued more often than it was enqueued`,
         operations: [...before, number],
       });
-    else
+    } else {
       findings.push({
         name: 'unexpected',
         text: `${value} was dequeued, but nobody had enqueued it`,
         operations: [number],
       });
+    }
     before?.push(number);
   }
   return { type: 'judged', findings };
@@ -79,11 +80,12 @@ function judgeTotalQueue(recording: Recording): WorkloadVerdict {
   for (const number of numbersOf(recording, 'drain', wasAnswered)) {
     const { returned, answer } = at(operations, number);
     const items = returned === null ? [] : itemsOf(returned);
-    if (items === null)
+    if (items === null) {
       return {
         type: 'refused',
         problem: historyProblem(answer?.line ?? 0, 'a drain must return a list', dataText(returned ?? null)),
       };
+    }
     for (const item of items) addTo(dequeued, identity(item), number);
   }
   const lost = surplus(acknowledged, dequeued);

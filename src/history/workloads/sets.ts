@@ -38,7 +38,7 @@ function readsOf(recording: Recording): readonly SetRead[] | Extract<WorkloadVer
   for (const number of numbersOf(recording, 'read', wasAnswered)) {
     const { returned, answer } = at(recording.operations, number);
     const items = returned === null ? [] : itemsOf(returned);
-    if (items === null)
+    if (items === null) {
       return {
         type: 'refused',
         problem: historyProblem(
@@ -47,6 +47,7 @@ function readsOf(recording: Recording): readonly SetRead[] | Extract<WorkloadVer
           returned === undefined ? null : dataText(returned),
         ),
       };
+    }
     reads.push({ number, elements: items.map(identity) });
   }
   return reads;
@@ -143,12 +144,14 @@ function judgeSetFull(recording: Recording, isLinearizable: boolean): WorkloadVe
     present === null || at(calls, present) < at(calls, absent ?? 0);
   const lost = missing.filter(([, element]) => isGone(element));
   const stale = missing.filter(([, element]) => !isGone(element));
-  if (lost.length > 0)
+  if (lost.length > 0) {
     findings.push(
       missingFinding('lost', lost, IS, 'missing from the last reads, after being acknowledged or read earlier'),
     );
-  if (isLinearizable && stale.length > 0)
+  }
+  if (isLinearizable && stale.length > 0) {
     findings.push(missingFinding('stale', stale, WAS, 'missing from a read, after being acknowledged or read earlier'));
+  }
   return { type: 'judged', findings };
 }
 

@@ -66,8 +66,9 @@ export function numbersOf(
   isWanted: (operation: RecordedOperation) => boolean = () => true,
 ): readonly number[] {
   const numbers: number[] = [];
-  for (const [number, operation] of operations.entries())
+  for (const [number, operation] of operations.entries()) {
     if (operation.name === name && isWanted(operation)) numbers.push(number);
+  }
   return numbers;
 }
 

@@ -16,8 +16,9 @@ export function drawOverview(surface: Surface, { view, palette }: Pick<Scene, 'v
   const x = (timeUs: number): number => (timeUs / Math.max(1, view.endUs)) * width;
   surface.fillStyle = palette.roles.leader.fill;
   for (const { state, fromUs, toUs } of view.nodeSpans) {
-    if (toneOf(state) === 'leader')
+    if (toneOf(state) === 'leader') {
       surface.fillRect(x(fromUs), height - RULE_HEIGHT, Math.max(1, x(toUs) - x(fromUs)), RULE_HEIGHT);
+    }
   }
   surface.fillStyle = palette.cut;
   let shadedTo = 0;

@@ -18,11 +18,13 @@ export function comparedWith(view: RunView, parent: RunView, event: number): str
       `${when}.${found === null ? '' : ` After it, ${found.checker} reports a violation too.`}`
     );
   }
-  if (found === null && view.outcome.verdict === 'unknown')
+  if (found === null && view.outcome.verdict === 'unknown') {
     return `This run has no verdict: ${view.outcome.unknown ?? ''}.`;
+  }
   if (before === null) return found === null ? 'This run passes too.' : `This run fails: ${found.checker}.`;
-  if (after.some(({ signature }) => signature === before.signature))
+  if (after.some(({ signature }) => signature === before.signature)) {
     return `This run fails in the same way: ${before.checker}.`;
+  }
   if (found === null) return `This run passes: ${before.checker} reports nothing.`;
   const isKnown = parent.violations.some(({ signature }) => signature === found.signature);
   return isKnown

@@ -26,11 +26,12 @@ export async function loadOwnSystem(
   code: OwnCode,
   { systemName: name, testCase, outcome }: RunView,
 ): Promise<OwnSystem> {
-  if (code.type === 'none')
+  if (code.type === 'none') {
     return recorded(
       'This page contains a recording, ' +
         `but not the code of ${name}${code.reason === undefined ? '' : `, ${code.reason}`}.`,
     );
+  }
   try {
     const system =
       code.type === 'module'

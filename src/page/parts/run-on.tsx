@@ -123,10 +123,11 @@ function Faults({ start, busy }: Starting) {
   const offered = faults.filter(({ nodes: [first, , third] }) =>
     chosen === null ? third !== undefined : third === undefined && first === chosen,
   );
-  if (faults.length === 0)
+  if (faults.length === 0) {
     return (
       <p class="muted">No fault can be added here, because the run has ended or is in its fault-free last phase.</p>
     );
+  }
   return (
     <div>
       <div class="fault-nodes" role="group" aria-label="Add a fault to">

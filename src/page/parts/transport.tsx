@@ -125,8 +125,9 @@ function Whereabouts() {
   } = usePage();
   const [typed, setTyped] = useState<string | null>(null);
   const go = (): void => {
-    if (typed !== null && /^[\d,\s]*\d[\d,\s]*$/.test(typed))
+    if (typed !== null && /^[\d,\s]*\d[\d,\s]*$/.test(typed)) {
       dispatch({ type: 'goTo', event: Number(typed.replaceAll(/\D/g, '')) });
+    }
     setTyped(null);
   };
   return (

@@ -23,10 +23,11 @@ export function bisectPlot(points: readonly BisectPoint[], endMs: number, width:
     const before = points[i - 1];
     if (before === undefined) continue;
     const [from, to] = [columnOf(before.virtualMs), columnOf(point.virtualMs)];
-    if (from === to)
+    if (from === to) {
       climb(rowOf(before.probability), rowOf(point.probability), (row) => {
         put(row, to, '│');
       });
+    }
     for (let column = from + 1; column < to; column++) {
       const part = (column - from) / (to - from);
       put(rowOf(before.probability + part * (point.probability - before.probability)), column, '·');

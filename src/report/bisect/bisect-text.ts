@@ -100,10 +100,11 @@ function jumpSentence(jump: BisectJump, points: readonly BisectPoint[], inevitab
   const { event, afterEvent, from, to, text, virtualMs } = jump;
   const became = event === inevitable ? 'inevitable' : howLikely(from, to);
   const change = `from ${percent(from)} to ${percent(to)}`;
-  if (event === afterEvent + 1)
+  if (event === afterEvent + 1) {
     return (
       `The violation became ${became} (${change}) at event ${grouped(event)}, ` + `${milliseconds(virtualMs)}: ${text}.`
     );
+  }
   const sinceMs = points.find((point) => point.event === afterEvent)?.virtualMs ?? 0;
   return (
     `The violation became ${became} (${change}) between events ${grouped(afterEvent)} and ${grouped(event)}, ` +

@@ -162,8 +162,9 @@ function controlLines(controls: readonly ControlResult[], paint: Paint): readonl
  */
 export function missedText({ killed, unreachable, tookEffect }: MutantResult): string | null {
   if (killed || unreachable !== null || tookEffect === null) return null;
-  if (tookEffect === 0)
+  if (tookEffect === 0) {
     return 'its change never took effect, because another rule masks it or no run needed the changed rule';
+  }
   return `its change took effect ${counted(tookEffect, 'time')}`;
 }
 
@@ -213,13 +214,13 @@ function verdict({ mutants, controls }: MutantsResult, width: number, paint: Pai
     );
   }
   const wrong = controls.filter(({ held }) => !held).map(({ id }) => id);
-  if (wrong.length > 0)
+  if (wrong.length > 0) {
     lines.push(
       paint.bad(
         `${wrong.length} of ${counted(controls.length, 'control')} did not behave as expected: ${wrong.join(', ')}`,
       ),
     );
-  else if (controls.length > 0)
+  } else if (controls.length > 0) {
     lines.push(
       paint.good(
         controls.length === 1
@@ -227,6 +228,7 @@ function verdict({ mutants, controls }: MutantsResult, width: number, paint: Pai
           : `all ${controls.length} controls behave as expected`,
       ),
     );
+  }
   return lines.length === 0 ? [paint.doubtful('no search has finished')] : lines;
 }
 

@@ -106,8 +106,9 @@ function whatItSays(rows: readonly ElectionTimeoutsRow[]): readonly string[] {
     more === undefined ||
     short === undefined ||
     shortMost === undefined
-  )
+  ) {
     return [];
+  }
   return [
     'A little randomness is enough: ' +
       `the median falls from ${msText(locked / 1000)} s with equal timeouts to ${msText(little)} ms with timeouts ` +

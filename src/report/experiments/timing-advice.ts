@@ -74,8 +74,9 @@ function betterWords(
       `${usText(better.leaderlessUs?.p99)} ms instead of ${usText(asked.leaderlessUs?.p99)} ms. ${cost}`
     );
   }
-  if (sense !== 'tight' && sense !== 'unworkable')
+  if (sense !== 'tight' && sense !== 'unworkable') {
     return 'No similar setting is clearly better and still follows the rule.';
+  }
   if (timeoutInBroadcasts >= MUCH_LESS) {
     if (asked.needless > 0) return calmerWords(asked, neighbours);
     return spareHeartbeats === 0
@@ -100,8 +101,9 @@ function calmerWords(asked: TimingRow, neighbours: readonly TimingRow[]): string
     (one, other) =>
       one.needless - other.needless || (one.leaderlessUs?.p99 ?? Infinity) - (other.leaderlessUs?.p99 ?? Infinity),
   )[0];
-  if (calmest === undefined || calmest.needless >= asked.needless)
+  if (calmest === undefined || calmest.needless >= asked.needless) {
     return 'No similar setting has fewer needless elections.';
+  }
   return (
     `Fewer needless elections: ${changedTo(calmest)}. There were ${grouped(calmest.needless)} instead ` +
     `of ${grouped(asked.needless)}. In 99 % of cases there was a new leader within ` +

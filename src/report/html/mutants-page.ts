@@ -150,8 +150,9 @@ ${htmlTable('', columns, rows)}</section>`;
 
 function stateOf(mutant: MutantResult, stopAt: CheckerClass): Markup {
   const { unreachable } = mutant;
-  if (unreachable !== null)
+  if (unreachable !== null) {
     return html`<span class="doubtful">cannot be found with this profile: ${unreachable}</span>`;
+  }
   const { kills, trials } = mutant[stopAt].seedsToKill;
   return html`${badge(`found in ${kills} of ${trials} trials`, 'bad')} <span class="soft">${missedText(mutant)}</span>`;
 }

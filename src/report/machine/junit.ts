@@ -9,8 +9,9 @@ export function junitXml({ name, summary, wallSeconds, properties, tests }: Test
   const builder = junit.newBuilder().name('whitewater');
   const suite = builder.testSuite().name(fitForXml(name));
   if (wallSeconds !== null) suite.time(wallSeconds);
-  for (const [key, value] of [...properties, ['summary', summary] as const])
+  for (const [key, value] of [...properties, ['summary', summary] as const]) {
     suite.property(fitForXml(key), fitForXml(value));
+  }
   for (const test of tests) describe(suite.testCase(), test);
   return `${builder.build()}\n`;
 }

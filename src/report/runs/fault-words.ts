@@ -49,10 +49,12 @@ export function describeCrash({ unsynced, kept, torn, lied = 0 }: CrashDamage): 
     );
   }
   const last = torn ? '; a torn record remains on disk' : '';
-  if (kept === unsynced)
+  if (kept === unsynced) {
     return `crashes (keeps ${unsynced === 1 ? 'its unsynced record' : `all ${unsynced} unsynced records`})`;
-  if (kept === 0)
+  }
+  if (kept === 0) {
     return `crashes (loses ${unsynced === 1 ? 'its unsynced record' : `all ${unsynced} unsynced records`}${last})`;
+  }
   return `crashes (keeps ${kept} of ${unsynced} unsynced records${last})`;
 }
 

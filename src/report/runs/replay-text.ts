@@ -93,8 +93,9 @@ function expectationLines(
         ),
       ]
     : [];
-  if (shown && sameDigest)
+  if (shown && sameDigest) {
     return [...version, ...wrap(`This run is identical to the recorded one: it ${result}.`, width)];
+  }
   if (isOwnSystem && !isOtherVersion && signature !== null && verdict === 'passed') {
     const unchanged =
       'If you have changed neither the code nor the case, the run is not deterministic (check with --verify).';

@@ -169,14 +169,16 @@ function whatIsLost(plan: Plan, settings: ConsensusSettings, options: ClusterOpt
       initial,
       plan.nodes.map((node) => written.initial?.[node] ?? []),
     )
-  )
+  ) {
     return LOGS;
+  }
   const changed = differing(settings, parsedSettings(written), MEMBERS);
   if (!isEmpty(changed) || !isEqual(members, firstConfiguration(options))) {
     return 'it has settings that a script cannot set';
   }
-  if (!isHeld('network') || !isHeld('disk') || !isHeld('clocks'))
+  if (!isHeld('network') || !isHeld('disk') || !isHeld('clocks')) {
     return 'its network, disks or clocks have settings that a script cannot set';
+  }
   return null;
 }
 

@@ -111,7 +111,8 @@ function noteLines(words: ChartWords): readonly string[] {
  */
 function idOf({ title, subtitle = '', description, width }: ChartWords): string {
   let hash = 7;
-  for (const character of `${title}\n${subtitle}\n${description}${width === undefined ? '' : `\n${width}`}`)
+  for (const character of `${title}\n${subtitle}\n${description}${width === undefined ? '' : `\n${width}`}`) {
     hash = (Math.imul(hash, 31) + (character.codePointAt(0) ?? 0)) | 0;
+  }
   return `chart-${(hash >>> 0).toString(36)}`;
 }

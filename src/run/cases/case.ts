@@ -50,8 +50,9 @@ function pretty(value: unknown, indent: string): string {
   const flat = flatJson(value);
   if (flat.length + indent.length <= WIDTH || typeof value !== 'object' || value === null) return flat;
   const inner = `${indent}  `;
-  if (Array.isArray(value))
+  if (Array.isArray(value)) {
     return `[\n${value.map((element) => inner + pretty(element, inner)).join(',\n')}\n${indent}]`;
+  }
   const members = membersOf(value).map(([key, member]) => `${inner}${JSON.stringify(key)}: ${pretty(member, inner)}`);
   return `{\n${members.join(',\n')}\n${indent}}`;
 }

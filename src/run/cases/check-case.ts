@@ -63,8 +63,9 @@ function versionProblem(json: unknown): Problem | null {
 function wildness(json: unknown): Problem | null {
   let level: readonly unknown[] = [json];
   for (let depth = 0; level.length > 0; depth++) {
-    if (depth > LIMITS.depth)
+    if (depth > LIMITS.depth) {
       return { path: '', problem: `must not be nested deeper than ${LIMITS.depth} levels`, value: undefined };
+    }
     const next: unknown[] = [];
     for (const value of level) {
       if (typeof value === 'string' && value.length > LIMITS.textLength) {

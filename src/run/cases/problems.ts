@@ -57,11 +57,12 @@ function sentence(issue: z.core.$ZodIssue, found: unknown): string {
   if (issue.code === 'invalid_type') return typeProblem(issue.expected, found);
   if (issue.code === 'too_small') return `must be at least ${String(issue.minimum)}${unitOf(issue.origin)}`;
   if (issue.code === 'too_big') return `must be at most ${String(issue.maximum)}${unitOf(issue.origin)}`;
-  if (issue.code === 'invalid_value')
+  if (issue.code === 'invalid_value') {
     return `must be ${enumerated(
       issue.values.map((value) => shortJson(value)),
       'or',
     )}`;
+  }
   return issue.message;
 }
 

@@ -82,8 +82,9 @@ export function merge(drawn: unknown, fixed: Json): unknown;
 export function merge(drawn: unknown, fixed: Json): unknown {
   if (!isObject(drawn) || !isObject(fixed) || Object.keys(fixed).length === 0) return fixed;
   const members = new Map<string, unknown>(Object.entries(drawn));
-  for (const [name, value] of Object.entries(fixed))
+  for (const [name, value] of Object.entries(fixed)) {
     members.set(name, members.has(name) ? merge(members.get(name), value) : value);
+  }
   if ('medianUs' in drawn) orderLatency(members, fixed);
   return Object.fromEntries(members);
 }

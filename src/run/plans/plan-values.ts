@@ -63,10 +63,11 @@ function valuesOf(path: string, schema: z.core.$ZodType): string {
   if (schema instanceof z.ZodNumber) return `a whole number from ${schema.minValue ?? ''} to ${schema.maxValue ?? ''}`;
   if (schema instanceof z.ZodBoolean) return 'true or false';
   if (schema instanceof z.ZodNull) return 'null';
-  if (schema instanceof z.ZodEnum)
+  if (schema instanceof z.ZodEnum) {
     return enumerated(
       schema.options.map((option) => shortJson(option)),
       'or',
     );
+  }
   return path === 'faults' ? 'a list of faults, as in a case' : 'an object, as in a case';
 }

@@ -164,8 +164,9 @@ function drawSettings(
   swarm: SystemSwarm,
   { nodes, size, pace: drawnPace, fixed }: Drawing,
 ): DrawnSettings {
-  if (fixed === undefined)
+  if (fixed === undefined) {
     return { settings: swarm.settings(streamOf('settings'), drawnPace, nodes, size), pace: drawnPace };
+  }
   const pace = paceWith(drawnPace, fixed);
   const drawn = swarm.settings(streamOf('settings'), pace, nodes, size);
   if (swarm.adapt !== undefined) {

@@ -46,8 +46,9 @@ describe.each(consensusProfiles)('the profile $name', (profile) => {
   test('has attacks of the kinds of faults that it says, and of no others', () => {
     const found = new Set<string>();
     for (let seed = 0; seed < 150; seed++) {
-      for (const fault of drawCase(raftSystem, profile, seed, 'rule', {}).plan.faults)
+      for (const fault of drawCase(raftSystem, profile, seed, 'rule', {}).plan.faults) {
         if ('when' in fault) found.add(KINDS[fault.type] ?? '');
+      }
     }
     found.delete('');
     expect([...found].sort()).toEqual([...(profile.attacksWith ?? [])].sort());

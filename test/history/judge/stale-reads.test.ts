@@ -102,10 +102,11 @@ function isKept({ operations, events }: ValueHistory, freshness: readonly Freshn
   );
   for (const [middle] of operations.entries()) {
     for (const row of isBefore) {
-      if (at(row, middle))
+      if (at(row, middle)) {
         at(isBefore, middle).forEach((follows, later) => {
           if (follows) row[later] = true;
         });
+      }
     }
   }
   const keys = [...new Set(operations.map(({ input }) => input.key))];

@@ -22,8 +22,9 @@ export function holds(history: TransactionHistory, level: TransactionLevel): boo
       (number) => transactions[number]?.outcome === 'ok' || chosen.includes(number),
     );
     const before = earlier(history, level);
-    if (level.endsWith('serializable'))
+    if (level.endsWith('serializable')) {
       return permutations(happened).some((order) => respects(order, before) && replays(order, history));
+    }
     return level.endsWith('snapshot-isolation')
       ? hasSnapshots(happened, before, history)
       : hasOrders(happened, before, history, level);
@@ -119,8 +120,9 @@ function hasOrders(
   );
   const choose = (place: number, orders: ReadonlyMap<Token, readonly { value: Token; writer: number }[]>): boolean => {
     const key = keys[place];
-    if (key !== undefined)
+    if (key !== undefined) {
       return permutations(writes.get(key) ?? []).some((order) => choose(place + 1, new Map([...orders, [key, order]])));
+    }
     const edges = dependencies(happened, orders, history, level);
     return edges !== null && isAllowed([...time, ...edges], happened, before, history, level);
   };
@@ -139,8 +141,9 @@ function dependencies(
   const add = (from: number, to: number, isRw: boolean): void => {
     if (from !== to) edges.push({ from, to, isRw });
   };
-  for (const order of orders.values())
+  for (const order of orders.values()) {
     order.forEach(({ writer }, place) => order.slice(place + 1).forEach((later) => add(writer, later.writer, false)));
+  }
   for (const reader of happened) {
     const { accesses, outcome } = at(history.transactions, reader);
     if (outcome !== 'ok') continue;
@@ -168,8 +171,9 @@ function dependencies(
       if (
         countsReads &&
         accesses.slice(place).some((own) => own.type === 'write' && own.key === key && own.value === last?.value)
-      )
+      ) {
         return null;
+      }
       const isFirst = !accesses.slice(0, place).some((earlierOne) => earlierOne.key === key);
       if (
         countsReads &&
@@ -177,8 +181,9 @@ function dependencies(
         last !== undefined &&
         last.writer !== reader &&
         order.slice(seen.length).some(({ writer }) => writer === last.writer)
-      )
+      ) {
         return null;
+      }
       if (!isFirst || !countsReads) continue;
       if (last !== undefined) add(last.writer, reader, false);
       for (const next of order.slice(seen.length)) add(reader, next.writer, true);
@@ -226,8 +231,9 @@ function isCausal(
   if (
     edges.some(({ isRw, from, to }) => isRw && reach(to, from)) ||
     !happened.every((number) => isConsistent(at(history.transactions, number), history))
-  )
+  ) {
     return false;
+  }
   const all = edges.filter(({ isRw }) => !isRw);
   return permutations(happened).some((order) => all.every(({ from, to }) => order.indexOf(from) < order.indexOf(to)));
 }

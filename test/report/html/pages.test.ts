@@ -79,8 +79,9 @@ function expectNoDamage(page: string): void {
   expect([...tags(page)].filter((tag) => !KNOWN_TAGS.has(tag))).toEqual([]);
   expect(page).not.toContain(HOSTILE);
   expect(page).not.toMatch(/\son[a-z]+\s*=\s*["'a-z]/i);
-  for (const [, address = ''] of page.matchAll(/(?:href|src)="([^"]*)"/g))
+  for (const [, address = ''] of page.matchAll(/(?:href|src)="([^"]*)"/g)) {
     expect(address).toMatch(/^(\.\/[^/:<>]*|#signature-\d+|data:,)$/);
+  }
 }
 
 describe('the page of a campaign', () => {

@@ -17,8 +17,9 @@ function offered(atUs: number, faults: readonly Fault[] = [], change: Partial<Ca
 describe('of a node', () => {
   test('that is up: a crash, a pause, its timers', () => {
     const texts = offered(50_000);
-    for (const text of ['crash node 2', 'pause node 2 for 10 ms', 'fire the resend timer of node 2'])
+    for (const text of ['crash node 2', 'pause node 2 for 10 ms', 'fire the resend timer of node 2']) {
       expect(texts).toContain(text);
+    }
     expect(texts).not.toContain('restart node 2');
   });
 

@@ -78,10 +78,11 @@ describe.each(recorded)('$name', (each) => {
         count(`${from}>${to} ${type} sent at ${moment.event}`);
       },
       stepped: (node, event) => {
-        if (event.type === 'message')
+        if (event.type === 'message') {
           count(
             `${event.from}>${node} ${event.message.type} arrived at ${moment.event} ${moment.nowUs} of ${moment.cause}`,
           );
+        }
       },
       undelivered: (from, to, { type }, reason, sentAt) => {
         count(`${from}>${to} ${type} ${reason} at ${moment.nowUs} of ${sentAt}`);
@@ -144,8 +145,9 @@ describe.each(recorded)('$name', (each) => {
       };
     });
     for (const { node, state, fromUs } of view.nodeSpans) {
-      if (['down', 'refused', 'retired'].includes(state) && fromUs > 0)
+      if (['down', 'refused', 'retired'].includes(state) && fromUs > 0) {
         expect(marks).toContain(`${node} ${state} ${fromUs}`);
+      }
     }
   });
 
@@ -234,8 +236,9 @@ describe.each(recorded)('$name', (each) => {
       const words = view.words(event);
       const node = present(events.node[event], 'a node or 0');
       if (words.length > 0) told++;
-      if (events.kind[event] === 'message' && words[0]?.startsWith(`node ${node} `) !== true)
+      if (events.kind[event] === 'message' && words[0]?.startsWith(`node ${node} `) !== true) {
         expect(words[0]).toMatch(new RegExp(`^node ${node} `));
+      }
       const odd = words.filter((sentence) => !/^(node \d+|client \d+|probe|operator|network|fault:) \S/.test(sentence));
       if (odd.length > 0) expect(odd).toEqual([]);
     }

@@ -87,8 +87,9 @@ describe('every chart', () => {
       ],
     });
     const zeros = barChart({ title: 'b', description: 'd', bars: [{ name: 'zero', value: 0 }] });
-    for (const svg of [empty, zeros, barChart({ title: 'b', description: 'd', bars: [] })])
+    for (const svg of [empty, zeros, barChart({ title: 'b', description: 'd', bars: [] })]) {
       expect(svg).not.toMatch(/NaN|Infinity|undefined/);
+    }
   });
 });
 
@@ -150,8 +151,9 @@ function textsOf(svg: string): readonly TextBox[] {
     const value = (name: string): string | undefined => new RegExp(`(?:^| )${name}="([^"]*)"`).exec(attributes)?.[1];
     const [x, y, size] = [Number(value('x')), Number(value('y')), Number(value('font-size') ?? 13)];
     const width = widthOf(text, size);
-    if (value('transform') !== undefined)
+    if (value('transform') !== undefined) {
       return { text, left: x - 0.8 * size, right: x + 0.2 * size, top: y - width / 2, bottom: y + width / 2 };
+    }
     const anchor = value('text-anchor');
     const left = x - (anchor === 'end' ? width : anchor === 'middle' ? width / 2 : 0);
     return { text, left, right: left + width, top: y - 0.8 * size, bottom: y + 0.2 * size };

@@ -126,8 +126,9 @@ describe('a Case and its text', () => {
       const overridden = changed({ 'choices.overrides': Object.fromEntries(table) }, testCase);
       const parsed = parseCase(overridden, SYSTEMS);
       expect(parsed).toMatchObject({ ok: true });
-      if (parsed.ok)
+      if (parsed.ok) {
         expect(run(parsed.testCase, system)).toMatchObject({ verdict: 'passed', digest: run(testCase, system).digest });
+      }
     }
   });
 });

@@ -115,7 +115,8 @@ it('other modules behave as in Node.js', async () => {
     const controller = new AbortController();
     controller.signal.addEventListener('abort', () => console.log(controller.signal.reason.name));
     controller.abort();
-    console.log(new URL('../c?d=1', 'http://a/b/').searchParams.get('d'), Buffer.from('aGk=', 'base64').toString(), new TextEncoder().encode('ü').length);
+    console.log(new URL('../c?d=1', 'http://a/b/').searchParams.get('d'),
+      Buffer.from('aGk=', 'base64').toString(), new TextEncoder().encode('ü').length);
     console.log(await util.promisify(setTimeout)(1, 'value'));`),
   ).toEqual([
     'ca978112 localhost b x 5',

@@ -23,12 +23,13 @@ test('a correct library passes with every profile that it can use', () => {
     'interruptions',
   ]);
   for (const { name } of system.profiles) {
-    for (let seed = 0; seed < 10; seed++)
+    for (let seed = 0; seed < 10; seed++) {
       expect({ name, seed, violations: runSeed(system, seed, name).violations }).toEqual({
         name,
         seed,
         violations: [],
       });
+    }
   }
 });
 
@@ -106,14 +107,16 @@ test('a library may wait for each of its writes', () => {
       new (class extends SmallNode {
         override append(index: number, entries: SmallRaftLog, then: () => void): void {
           if (entries.length > 0) this.log = [...this.log.slice(0, index - 1), ...entries];
-          for (const [i, { term, data }] of entries.entries())
+          for (const [i, { term, data }] of entries.entries()) {
             this.host.writeAndWait([{ type: 'entry', index: index + i, term, data }]);
+          }
           then();
         }
       })(host),
   );
-  for (let seed = 0; seed < 40; seed++)
+  for (let seed = 0; seed < 40; seed++) {
     expect({ seed, violations: runSeed(system, seed).violations }).toEqual({ seed, violations: [] });
+  }
 });
 
 test('a library finds the last durable value of each key after a crash', () => {
@@ -136,8 +139,9 @@ test('a library finds the last durable value of each key after a crash', () => {
       }
     })(host);
   });
-  for (let seed = 0; seed < 20; seed++)
+  for (let seed = 0; seed < 20; seed++) {
     expect({ seed, violations: runSeed(system, seed, 'crashes').violations }).toEqual({ seed, violations: [] });
+  }
   expect(restarts).toBeGreaterThan(20);
 });
 
@@ -336,8 +340,9 @@ test('clients read either by lease or by ReadIndex, as the settings of the libra
   for (let seed = 0; seed < 40; seed++) {
     const { plan } = drawCase(system, present(findProfile(system, 'reads'), 'reads'), seed, 'end', {});
     const leaseReads = JSON.stringify(plan.settings).includes('"leaseReads":true');
-    for (const [way] of JSON.stringify(plan.workload).matchAll(/lease|readIndex|follower/g))
+    for (const [way] of JSON.stringify(plan.workload).matchAll(/lease|readIndex|follower/g)) {
       ways[`${leaseReads}`].add(way);
+    }
   }
   expect(ways).toEqual({ true: new Set(['lease']), false: new Set(['readIndex', 'follower']) });
 });

@@ -51,8 +51,9 @@ function campaign({ features = ['resumed-leaders'], resumes = ({ leads }) => lea
   const found = new Set<string>();
   const profile = present(findProfile(system, 'crashes'), 'crashes');
   for (let seed = 0; seed < 25; seed++) {
-    for (const { signature } of run(drawCase(system, profile, seed, 'end', {}), system).violations)
+    for (const { signature } of run(drawCase(system, profile, seed, 'end', {}), system).violations) {
       found.add(signature);
+    }
   }
   return { found, resumed };
 }

@@ -275,8 +275,9 @@ describe('a program may answer in any way that Maelstrom accepts', () => {
     ],
   ])('%s', async (_name, workload, handle) => {
     const system = await systemOf(written({ 'node.cjs': nodeWith(handle) }));
-    for (let seed = 1; seed <= 5; seed++)
+    for (let seed = 1; seed <= 5; seed++) {
       expect(runMaelstrom(system, { workload, seed, nodes: 1 }).violations).toEqual([]);
+    }
   });
 });
 

@@ -12,8 +12,9 @@ export function startNode(exported: object, host: NodeHost): GuestNode {
     const start = methodOf(exported, 'start');
     if (start === null) throw new TypeError('the module must export a function `start`, which creates a node');
     const made = start(hostOf(host));
-    if (typeof made !== 'object' || made === null)
+    if (typeof made !== 'object' || made === null) {
       throw new TypeError(`\`start\` must return the node, but returned ${String(made)}`);
+    }
     return made;
   });
   return {

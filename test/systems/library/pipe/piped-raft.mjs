@@ -98,8 +98,8 @@ function print(answer) {
 
 for await (const line of createInterface({ input: process.stdin })) {
   const event = JSON.parse(line);
-  if (event.event === 'describe')
+  if (event.event === 'describe') {
     print({ name: 'piped-raft', features: ['campaign'], fixed: { preVote: false, checkQuorum: false } });
-  else if (event.event === 'stop') print({});
+  } else if (event.event === 'stop') print({});
   else handle(event);
 }

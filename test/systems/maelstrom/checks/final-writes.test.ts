@@ -54,8 +54,9 @@ test.each<readonly [WorkloadName, string]>([
   '%s: a node passes if writes only succeed after the time of the clients, and the last one is repeated',
   async (workload, code) => {
     const system = await systemWith(`const ready = sleep(16_000); ${code}`);
-    for (const seed of [1, 2, 3])
+    for (const seed of [1, 2, 3]) {
       expect(runMaelstrom(system, { workload, seed, nodes: 1 })).toMatchObject({ verdict: 'passed', violations: [] });
+    }
   },
 );
 

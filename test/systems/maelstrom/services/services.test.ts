@@ -153,8 +153,9 @@ describe('the consistency of the services', () => {
 
   test('seq-kv forgets old versions', () => {
     const kv = service('seq-kv');
-    for (let written = 1; written <= 100; written++)
+    for (let written = 1; written <= 100; written++) {
       kv.handle('n1', { type: 'write', key: 'x', value: written }, first);
+    }
     expect(kv.handle('n2', { type: 'read', key: 'x' }, first)).toEqual({ type: 'read_ok', value: 69 });
     expect(kv.handle('n2', { type: 'read', key: 'x' }, last)).toEqual({ type: 'read_ok', value: 100 });
     expect(kv.handle('n2', { type: 'read', key: 'x' }, first)).toEqual({ type: 'read_ok', value: 100 });

@@ -16,10 +16,11 @@ test('no mutant is called unreachable in a profile whose first runs show it', ()
         reaches(run(drawCase(raftSystem, profile, seed, 'outcome', { mutant }), raftSystem).violations, 'outcome'),
       ),
     );
-    if (profile.beyondModel !== true)
+    if (profile.beyondModel !== true) {
       expect(
         shown.map(({ id }) => id),
         profile.name,
       ).toEqual([]);
+    }
   }
 });

@@ -38,8 +38,9 @@ node.on('merge', (body) => {
 });
 
 function replicate() {
-  for (const other of node.others())
+  for (const other of node.others()) {
     node.send(other, { type: 'merge', added: added.parts, subtracted: subtracted.parts });
+  }
   setTimeout(replicate, 150 + Math.random() * 100);
 }
 

@@ -14,8 +14,9 @@ node.handle('send', async ({ key, msg }) => {
       // The answer to an earlier attempt may have been lost.
       const offset = log.findIndex((entry) => entry.id === id);
       if (offset !== -1) return { type: 'send_ok', offset };
-      if (await store.compareAndSet(`log ${key}`, log, [...log, { id, msg }]))
+      if (await store.compareAndSet(`log ${key}`, log, [...log, { id, msg }])) {
         return { type: 'send_ok', offset: log.length };
+      }
     } catch (error) {
       if (error.code !== codes.timeout) throw error;
     }
