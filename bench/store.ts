@@ -5,8 +5,8 @@
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { storedSummary } from '../src/campaign/engine/out-folder/summary.ts';
 import { settingsOf, subjectOf } from '../src/campaign/engine/prepare.ts';
-import { storedSummary } from '../src/campaign/engine/records/summary.ts';
 import type { CampaignRequest } from '../src/campaign/engine/request.ts';
 import { CampaignFold, type SeedResult } from '../src/campaign/results/fold.ts';
 import { Store } from '../src/campaign/store/store.ts';

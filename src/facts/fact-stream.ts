@@ -5,7 +5,7 @@
  */
 import { at } from '../base/assert.ts';
 import type { Facts } from './facts.ts';
-import { FACTS, type Listener, type Teller, tellerOf } from './tellers.ts';
+import { FACTS, type Listener, type FactTeller, tellerOf } from './tellers.ts';
 
 /** A plain object, or an instance with methods. */
 export interface NamedListener extends Partial<Facts> {
@@ -19,7 +19,7 @@ export class FactStream {
   readonly facts: Facts;
   private readonly blame: Blame;
   /** Each teller passes the facts on to the next one. `owners` has one name for each of its listeners. */
-  private readonly groups: { readonly owners: readonly string[]; readonly teller: Teller }[] = [];
+  private readonly groups: { readonly owners: readonly string[]; readonly teller: FactTeller }[] = [];
 
   /** The owner of each of these listeners is its name. */
   constructor(listeners: readonly NamedListener[], blame: Blame) {
@@ -49,7 +49,7 @@ export class FactStream {
     }
   }
 
-  private connect(listeners: readonly Listener[], owners: readonly string[]): Teller {
+  private connect(listeners: readonly Listener[], owners: readonly string[]): FactTeller {
     const teller = tellerOf(listeners, (place, error) => this.blame(at(owners, place), error));
     const last = this.groups.at(-1);
     if (last !== undefined) last.teller.next = teller;

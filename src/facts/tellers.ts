@@ -16,14 +16,14 @@ export type Listener = { readonly [fact in keyof Facts]?: Hear };
 /** Called if the listener at this place of the list has thrown. The later listeners still get the fact. */
 export type OnThrow = (place: number, error: unknown) => void;
 
-export interface Teller extends Facts {
+export interface FactTeller extends Facts {
   /** Another teller, which gets each fact after the listeners of this one. */
   next: Facts | undefined;
   /** Tells no more facts to the listener at this place of the list. */
   drop(place: number): void;
 }
 
-type TellerClass = new (listeners: readonly Listener[], onThrow: OnThrow) => Teller;
+type TellerClass = new (listeners: readonly Listener[], onThrow: OnThrow) => FactTeller;
 
 const UNHEARD = new Facts();
 export const FACTS = Object.keys(UNHEARD).filter((name): name is keyof Facts => name in UNHEARD);
@@ -31,7 +31,7 @@ export const FACTS = Object.keys(UNHEARD).filter((name): name is keyof Facts => 
 /** The classes that were generated so far. Null if generated code is forbidden. */
 let classes: { readonly kinds: readonly unknown[]; readonly Generated: TellerClass }[] | null = [];
 
-export function tellerOf(listeners: readonly Listener[], onThrow: OnThrow): Teller {
+export function tellerOf(listeners: readonly Listener[], onThrow: OnThrow): FactTeller {
   if (classes === null) return loopingTeller(listeners, onThrow);
   const kinds = listeners.map(kindOf);
   const known = classes.find(
@@ -89,9 +89,9 @@ function sourceOf(listeners: readonly Listener[]): string {
   };`;
 }
 
-export function loopingTeller(listeners: readonly Listener[], onThrow: OnThrow): Teller {
+export function loopingTeller(listeners: readonly Listener[], onThrow: OnThrow): FactTeller {
   const remaining = new Map(listeners.entries());
-  const teller: Teller = Object.assign(new Facts(), {
+  const teller: FactTeller = Object.assign(new Facts(), {
     next: undefined,
     drop: (place: number) => {
       remaining.delete(place);

@@ -19,10 +19,10 @@ import type { Store } from '../store/store.ts';
 import type { CampaignRow } from '../store/stored-campaign.ts';
 import { runSeed } from '../workers/batch.ts';
 import type { CampaignContext } from './context.ts';
-import { keptRequest } from './kept-request.ts';
 import { knownBugs } from './known-cases.ts';
-import { checkFolder } from './records/leave-record.ts';
+import { checkFolder } from './records/write-record.ts';
 import { type CampaignRequest, type CampaignSubject, DEFAULT_SHRINK_ATTEMPTS } from './request.ts';
+import { keptRequest } from './stored-request.ts';
 import { subjectName } from './subject-name.ts';
 
 /** Loads the system of a request, without the known bugs. */

@@ -11,13 +11,13 @@ import type { Profile, System } from '../../system-interface/system.ts';
 import type { CampaignSummary } from '../results/summary.ts';
 import type { RoundOf, Series } from '../store/series.ts';
 import type { Store } from '../store/store.ts';
-import type { PreparedInStore } from './conduct.ts';
 import type { CampaignContext } from './context.ts';
-import { requestOf } from './kept-request.ts';
+import { storedCases } from './out-folder/saved-cases.ts';
 import { settingsOf, whatChanged } from './prepare.ts';
-import { storedCases } from './records/saved-cases.ts';
 import type { CampaignRequest, CampaignSubject } from './request.ts';
+import type { PreparedInStore } from './run-prepared.ts';
 import { prepareResumed } from './start.ts';
+import { requestOf } from './stored-request.ts';
 
 /** The default duration of a round. */
 const ROUND_SECONDS = 600;
@@ -74,7 +74,7 @@ export class Rounds {
     if (this.isCut && newest !== undefined) {
       this.isCut = false;
       const cut = await prepareResumed(store, store.row(newest), request, context);
-      const most = (cut.begun?.campaign.row.wall_seconds ?? 0) + secondsLeft;
+      const most = (cut.earlier?.campaign.row.wall_seconds ?? 0) + secondsLeft;
       return { ...cut, request: { ...cut.request, seconds: finite(Math.min(cut.request.seconds ?? Infinity, most)) } };
     }
     const profile = this.profiles[this.turn++ % this.profiles.length] ?? this.subject.profile;
@@ -91,7 +91,7 @@ export class Rounds {
     const settings = settingsOf(own, subject);
     const writer = store.begin(settings, round);
     this.last = writer.id;
-    return { request: own, subject, settings, writer, begun: null };
+    return { request: own, subject, settings, writer, earlier: null };
   }
 
   /** Adds the new violations of a round to the known ones. */

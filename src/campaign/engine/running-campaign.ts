@@ -13,8 +13,8 @@ import { type BatchTask, isEndless, type SeedPool, SEEDS } from '../workers/batc
 import type { BatchSize } from '../workers/batch-size.ts';
 import type { CampaignContext } from './context.ts';
 import type { CampaignProgress } from './events.ts';
-import { FindingCases } from './records/finding-cases.ts';
-import { savedCases, type SavedCases } from './records/saved-cases.ts';
+import { FindingCases } from './out-folder/finding-cases.ts';
+import { savedCases, type SavedCases } from './out-folder/saved-cases.ts';
 import type { CampaignRequest, CampaignSubject } from './request.ts';
 import { resultsInOrder } from './seed-driver.ts';
 import { openSeedPool, seedBatchSize, seedSpecOf } from './seed-pool.ts';
@@ -29,7 +29,7 @@ const LONGEST_TIMER_MS = 2 ** 31 - 1;
 const PROGRESS_MS = 200;
 
 /** The stored results of a campaign that is continued. */
-export interface Begun {
+export interface EarlierResults {
   readonly campaign: StoredCampaign;
   /** The saved plans of a guided campaign. */
   readonly corpus: readonly KeptPlan[];
@@ -68,7 +68,7 @@ export class RunningCampaign {
     subject: CampaignSubject,
     writer: CampaignWriter | null,
     context: CampaignContext,
-    begun: Begun | null,
+    earlier: EarlierResults | null,
   ) {
     const { guided, mutant, nodes, fixed, stopAt, from, seeds, seconds } = request;
     const { system, profile, known } = subject;
@@ -77,14 +77,14 @@ export class RunningCampaign {
     this.writer = writer;
     this.context = context;
     this.cases = savedCases(request, { system: system.name, profile: profile.name }, known.values());
-    this.fold = begun?.campaign.fold ?? new CampaignFold(from, new Set(known.keys()), stopAt);
-    this.seedsOver = begun?.campaign.row.seeds_over ?? false;
-    this.stopped = begun?.campaign.row.stopped ?? false;
-    this.secondsBefore = begun?.campaign.row.wall_seconds ?? 0;
+    this.fold = earlier?.campaign.fold ?? new CampaignFold(from, new Set(known.keys()), stopAt);
+    this.seedsOver = earlier?.campaign.row.seeds_over ?? false;
+    this.stopped = earlier?.campaign.row.stopped ?? false;
+    this.secondsBefore = earlier?.campaign.row.wall_seconds ?? 0;
     this.mostSeconds = seconds ?? (seeds === undefined ? DEFAULT_SECONDS : Infinity);
     const setup = { system, profile, swarm: swarmOptions(mutant, nodes, fixed), stopAt, from };
-    this.search = guided ? new GuidedSearch(setup, this.fold.coverage, this.fold.nextSeed, begun?.corpus) : null;
-    this.shrinking = new CampaignShrinking(request, subject, writer, context, begun?.campaign);
+    this.search = guided ? new GuidedSearch(setup, this.fold.coverage, this.fold.nextSeed, earlier?.corpus) : null;
+    this.shrinking = new CampaignShrinking(request, subject, writer, context, earlier?.campaign);
     this.findings = new FindingCases(setup, this.search, this.cases, this.shrinking);
   }
 

@@ -60,14 +60,14 @@ export class CampaignShrinking {
     subject: CampaignSubject,
     writer: CampaignWriter | null,
     context: CampaignContext,
-    begun?: StoredCampaign,
+    earlier?: StoredCampaign,
   ) {
     this.request = request;
     this.subject = subject;
     this.writer = writer;
     this.context = context;
-    this.shrunk = new Map(begun?.shrunk);
-    this.wallSeconds = begun?.row.wall_seconds_shrinking ?? 0;
+    this.shrunk = new Map(earlier?.shrunk);
+    this.wallSeconds = earlier?.row.wall_seconds_shrinking ?? 0;
   }
 
   /** Schedules a violation for shrinking. Must be called in the order of the seeds. */

@@ -7,39 +7,39 @@ import type { StoredSettings } from '../store/settings.ts';
 import { loadSqlite } from '../store/sqlite.ts';
 import { Store } from '../store/store.ts';
 import type { CampaignRow } from '../store/stored-campaign.ts';
-import { conduct, type Ended, type PreparedInStore } from './conduct.ts';
 import { type Caller, type CampaignContext, contextOf } from './context.ts';
-import { requestOf } from './kept-request.ts';
 import { newRequest } from './new-request.ts';
 import type { CampaignOptions } from './options.ts';
 import { newSubject, settingsOf, subjectOf, whatChanged } from './prepare.ts';
-import { checkFolder } from './records/leave-record.ts';
-import type { CampaignRequest, Place } from './request.ts';
+import { checkFolder } from './records/write-record.ts';
+import type { CampaignRequest, LocalOptions } from './request.ts';
+import { runPrepared, type FinishedCampaign, type PreparedInStore } from './run-prepared.ts';
+import { requestOf } from './stored-request.ts';
 
-export async function runCampaignFor(caller: Caller, options: CampaignOptions): Promise<Ended> {
+export async function runCampaignFor(caller: Caller, options: CampaignOptions): Promise<FinishedCampaign> {
   const request = newRequest(options, caller);
   const context = contextOf(caller, options);
   return options.resume === undefined ? start(request, context) : resume(options.resume, request, context);
 }
 
-async function start(request: CampaignRequest, context: CampaignContext): Promise<Ended> {
+async function start(request: CampaignRequest, context: CampaignContext): Promise<FinishedCampaign> {
   const subject = await newSubject(request, context);
   const settings = settingsOf(request, subject);
   const sqlite = loadSqlite();
   if (!sqlite.ok && !request.continues) {
     context.warn(`--resume, list, show, compare and merge will not know this campaign, because ${sqlite.reason}`);
-    return conduct({ request, subject, settings, writer: null, begun: null }, context);
+    return runPrepared({ request, subject, settings, writer: null, earlier: null }, context);
   }
   const store = new Store(request.out, 'create', request.commandLine);
   try {
-    const begun = request.continues ? lastLike(settings, store) : undefined;
-    const changed = begun === undefined ? null : whatChanged(store, begun, request, subject);
-    if (changed !== null) context.note(`campaign ${begun?.id ?? ''}: ${changed}; a new campaign starts`);
+    const earlier = request.continues ? lastLike(settings, store) : undefined;
+    const changed = earlier === undefined ? null : whatChanged(store, earlier, request, subject);
+    if (changed !== null) context.note(`campaign ${earlier?.id ?? ''}: ${changed}; a new campaign starts`);
     const prepared =
-      begun === undefined || changed !== null
-        ? { request, subject, settings, writer: store.begin(settings), begun: null }
-        : await prepareResumed(store, begun, request, context);
-    return await conduct(prepared, context);
+      earlier === undefined || changed !== null
+        ? { request, subject, settings, writer: store.begin(settings), earlier: null }
+        : await prepareResumed(store, earlier, request, context);
+    return await runPrepared(prepared, context);
   } finally {
     store.close();
   }
@@ -51,11 +51,15 @@ function lastLike(settings: StoredSettings, store: Store): CampaignRow | undefin
 }
 
 /** Continues a stored campaign, given by its number or as the latest one. */
-async function resume(given: number | 'last', place: Place, context: CampaignContext): Promise<Ended> {
+async function resume(
+  given: number | 'last',
+  place: LocalOptions,
+  context: CampaignContext,
+): Promise<FinishedCampaign> {
   const store = new Store(place.out, 'write', place.commandLine);
   try {
     const row = store.row(given === 'last' ? store.last() : given);
-    return await conduct(await prepareResumed(store, row, place, context), context);
+    return await runPrepared(await prepareResumed(store, row, place, context), context);
   } finally {
     store.close();
   }
@@ -65,7 +69,7 @@ async function resume(given: number | 'last', place: Place, context: CampaignCon
 export async function prepareResumed(
   store: Store,
   row: CampaignRow,
-  place: Place,
+  place: LocalOptions,
   context: CampaignContext,
 ): Promise<PreparedInStore> {
   const { id, settings } = row;
@@ -87,6 +91,6 @@ export async function prepareResumed(
         `${request.commandLine('campaign', '--out', shown(request.out))} ...`,
     );
   }
-  const begun = { campaign: store.read(id), corpus: store.corpus(row, knownSystems(subject.system)) };
-  return { request, subject, settings, writer: store.takeOver(begun.campaign, begun.corpus), begun };
+  const earlier = { campaign: store.read(id), corpus: store.corpus(row, knownSystems(subject.system)) };
+  return { request, subject, settings, writer: store.takeOver(earlier.campaign, earlier.corpus), earlier };
 }

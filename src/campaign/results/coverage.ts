@@ -10,7 +10,7 @@ import type { CoverageFigures } from './fold-schema.ts';
 const MOST_STATES = 500_000;
 
 /** The runs that reach a situation are counted only up to this number, because the figures need no more. */
-const TOLD_APART = 3;
+const MOST_RUNS_OF_RARE_STATE = 3;
 
 /** The number of parts in `newStatesByTenth`. */
 const PARTS = 10;
@@ -61,8 +61,8 @@ export class Coverage {
    * three runs reached. Adding only these, run by run, gives the same figures and the same curve. Only the
    * counts of frequent situations differ.
    */
-  telling(states: readonly number[]): readonly number[] {
-    return states.filter((state) => this.runsWith(state) <= TOLD_APART);
+  rareStates(states: readonly number[]): readonly number[] {
+    return states.filter((state) => this.runsWith(state) <= MOST_RUNS_OF_RARE_STATE);
   }
 
   /** `independent` means that no run depends on the results of earlier runs. */

@@ -69,7 +69,7 @@ export class CampaignWriter {
     const { seed, outcome, states } = result;
     const { verdict, events, virtualUs, digest } = outcome;
     this.outcomes.push([this.id, seed, verdict, events, virtualUs, digest, fold.toldOf(outcome)?.signature ?? null]);
-    this.situations.push(states === undefined || all ? (states ?? null) : fold.coverage.telling(states));
+    this.situations.push(states === undefined || all ? (states ?? null) : fold.coverage.rareStates(states));
   }
 
   commit(fold: CampaignFold, stage: Stage): void {

@@ -3,7 +3,6 @@
  * with new seeds. It ends at the first new violation, which is shrunk and reported at once. Later rounds
  * treat this violation as known.
  */
-import { conduct } from '../../campaign/engine/conduct.ts';
 import { contextOf } from '../../campaign/engine/context.ts';
 import { dailyBudget, type DailyBudget } from '../../campaign/engine/daily-budget.ts';
 import { newRequest } from '../../campaign/engine/new-request.ts';
@@ -11,6 +10,7 @@ import type { CampaignOptions } from '../../campaign/engine/options.ts';
 import { newSubject } from '../../campaign/engine/prepare.ts';
 import type { CampaignRequest } from '../../campaign/engine/request.ts';
 import { Rounds } from '../../campaign/engine/rounds.ts';
+import { runPrepared } from '../../campaign/engine/run-prepared.ts';
 import { listed } from '../../campaign/engine/stored/listed.ts';
 import { Store } from '../../campaign/store/store.ts';
 import { EXIT, type ExitCode } from '../../io/exit.ts';
@@ -56,7 +56,7 @@ export async function endless(
       output.result(round, () => roundText(round, budget.text()));
       if (summary.failed > summary.knownFailures) printResult(summary, next, output);
     });
-    const ended = await conduct(prepared, contextOf(caller, hooks));
+    const ended = await runPrepared(prepared, contextOf(caller, hooks));
     const campaign = listed(store.row(id));
     finished.push(campaign);
     if (campaign.status === 'ended') rounds.finish(id, ended.summary);

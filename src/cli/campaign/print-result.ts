@@ -1,7 +1,7 @@
 /** Prints the summary of a campaign, whether it has just run, was stored, or was merged. */
 import type { CampaignSummary } from '../../campaign/results/summary.ts';
 import { campaignText, headLines } from '../../report/campaigns/campaign-text.ts';
-import { campaignTests } from '../../report/machine/campaign-tests.ts';
+import { campaignTests } from '../../report/ci/campaign-tests.ts';
 import type { Advice } from '../../report/terminal/advice.ts';
 import { textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';

@@ -1,6 +1,6 @@
 /** `report DIR`: writes HTML pages for the results and the cases in a folder. */
 import { printable } from '../../base/printable.ts';
-import { type ReportRequest, writePages } from '../../campaign/engine/records/folder-pages.ts';
+import { type ReportRequest, writePages } from '../../campaign/engine/out-folder/folder-pages.ts';
 import { EXIT, type ExitCode } from '../../io/exit.ts';
 import { knownSystems, loadSystem, systemSource } from '../../loading/systems.ts';
 import { runUserCode, WHOLE_PROCESS } from '../../loading/whole-process.ts';

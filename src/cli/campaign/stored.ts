@@ -1,10 +1,10 @@
 /**
  * `list`, `show`, `compare` and `merge`: the commands for stored campaigns.
  */
-import { requestOf } from '../../campaign/engine/kept-request.ts';
-import { afterFindings } from '../../campaign/engine/records/advice.ts';
-import { storedSummary } from '../../campaign/engine/records/summary.ts';
+import { afterFindings } from '../../campaign/engine/out-folder/advice.ts';
+import { storedSummary } from '../../campaign/engine/out-folder/summary.ts';
 import { DEFAULT_OUT } from '../../campaign/engine/request.ts';
+import { requestOf } from '../../campaign/engine/stored-request.ts';
 import { listed } from '../../campaign/engine/stored/listed.ts';
 import { mergeCampaigns } from '../../campaign/engine/stored/merge.ts';
 import { campaignName, findCampaign } from '../../campaign/engine/stored/references.ts';

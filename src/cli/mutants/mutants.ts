@@ -15,7 +15,7 @@ import { loadSystem, systemSource } from '../../loading/systems.ts';
 import { WHOLE_PROCESS } from '../../loading/whole-process.ts';
 import { mutantsMarkdown } from '../../report/campaigns/mutants-markdown.ts';
 import { mutantsText } from '../../report/campaigns/mutants-text.ts';
-import { mutantsTests } from '../../report/machine/mutants-tests.ts';
+import { mutantsTests } from '../../report/ci/mutants-tests.ts';
 import { withWorkers } from '../terminal/in-parallel.ts';
 import { commandLine } from '../terminal/invocation.ts';
 import { tableWidth, textWidth } from '../terminal/look.ts';

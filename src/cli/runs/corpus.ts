@@ -6,7 +6,7 @@ import { EXIT, type ExitCode } from '../../io/exit.ts';
 import { shown } from '../../io/invocation.ts';
 import { casesIn, readCase } from '../../loading/case-files.ts';
 import { runCorpus } from '../../loading/corpus.ts';
-import { corpusTests } from '../../report/machine/replay-tests.ts';
+import { corpusTests } from '../../report/ci/replay-tests.ts';
 import { corpusText } from '../../report/runs/corpus-text.ts';
 import type { System } from '../../system-interface/system.ts';
 import { commandLine } from '../terminal/invocation.ts';

@@ -10,7 +10,7 @@ import { trapped } from '../../io/trap.ts';
 import { Trace } from '../../kernel/trace.ts';
 import { knownSystems, loadSystem, systemSource } from '../../loading/systems.ts';
 import { runUserCode, WHOLE_PROCESS } from '../../loading/whole-process.ts';
-import { replayTests } from '../../report/machine/replay-tests.ts';
+import { replayTests } from '../../report/ci/replay-tests.ts';
 import { replayText } from '../../report/runs/replay-text.ts';
 import { timeline } from '../../report/runs/timeline.ts';
 import type { Case } from '../../run/cases/case-type.ts';

@@ -14,7 +14,7 @@ import { saveCase } from '../../loading/case-files.ts';
 import { checkMutant } from '../../loading/run-options.ts';
 import { builtInNames, loadBuiltIn, loadScenario } from '../../loading/scenario-files.ts';
 import { runUserCode } from '../../loading/whole-process.ts';
-import { scenarioTests } from '../../report/machine/scenario-tests.ts';
+import { scenarioTests } from '../../report/ci/scenario-tests.ts';
 import { scenarioListText, scenarioText } from '../../report/runs/scenario-text.ts';
 import { timeline } from '../../report/runs/timeline.ts';
 import { run } from '../../run/run.ts';

@@ -6,7 +6,7 @@ import { Chalk } from 'chalk';
 import { failure } from '../../io/exit.ts';
 import type { Messages } from '../../io/messages.ts';
 import { tryWrite } from '../../io/whole-file.ts';
-import type { TestReport } from '../../report/machine/test-report.ts';
+import type { TestReport } from '../../report/ci/test-report.ts';
 import { type Paint, PLAIN } from '../../report/terminal/paint.ts';
 
 /** Writes the result of a command in a format for other programs. */

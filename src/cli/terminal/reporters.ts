@@ -5,9 +5,9 @@
 import { existsSync, statSync } from 'node:fs';
 import { printable } from '../../base/printable.ts';
 import { usageError } from '../../io/exit.ts';
-import { githubAnnotations } from '../../report/machine/github.ts';
-import { junitXml } from '../../report/machine/junit.ts';
-import type { TestReport } from '../../report/machine/test-report.ts';
+import { githubAnnotations } from '../../report/ci/github.ts';
+import { junitXml } from '../../report/ci/junit.ts';
+import type { TestReport } from '../../report/ci/test-report.ts';
 import type { Reporter } from './output.ts';
 
 export type ReporterName = 'junit' | 'json' | 'github';

@@ -110,7 +110,7 @@ test('situations that only three runs of each part have told of are told as if a
         const fold = new CampaignFold(part[0]?.seed ?? 0);
         for (const each of part) {
           fold.add(each);
-          if (each.type === 'ran') joined.add(fold.coverage.telling(each.states ?? []));
+          if (each.type === 'ran') joined.add(fold.coverage.rareStates(each.states ?? []));
         }
       }
       expect(joined.figures(true)).toEqual(whole.figures(true));

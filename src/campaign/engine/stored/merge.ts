@@ -14,13 +14,13 @@ import type { CampaignSummary } from '../../results/summary.ts';
 import type { StoredSettings } from '../../store/settings.ts';
 import { Store } from '../../store/store.ts';
 import type { CampaignRow, StoredCampaign, StoredShrunk } from '../../store/stored-campaign.ts';
-import { requestOf } from '../kept-request.ts';
-import { afterFindings } from '../records/advice.ts';
-import { leaveRecord } from '../records/leave-record.ts';
-import { type SavedCases, storedCases } from '../records/saved-cases.ts';
-import { exitCodeOf, storedSummary } from '../records/summary.ts';
+import { afterFindings } from '../out-folder/advice.ts';
+import { type SavedCases, storedCases } from '../out-folder/saved-cases.ts';
+import { exitCodeOf, storedSummary } from '../out-folder/summary.ts';
+import { writeRecord } from '../records/write-record.ts';
 import type { StorePlace } from '../request.ts';
 import { MOST_SHRUNK } from '../shrinking.ts';
+import { requestOf } from '../stored-request.ts';
 import { findParts, type Part } from './parts.ts';
 
 export interface Merged {
@@ -69,7 +69,7 @@ export function mergeCampaigns(given: readonly string[], place: StorePlace, mess
   const request = requestOf(joined, place);
   const summary = storedSummary(merged, place);
   const next = afterFindings(request, id, summary, merged.shrunk);
-  const problem = leaveRecord(
+  const problem = writeRecord(
     request,
     { summary, figures: fold.figures.figures(fold.coverage.curve()), next },
     [],

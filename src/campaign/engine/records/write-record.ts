@@ -13,13 +13,13 @@ import { CAMPAIGN_FILE } from '../../../loading/case-files.ts';
 import { programVersion } from '../../../run/version.ts';
 import type { System } from '../../../system-interface/system.ts';
 import { formatRecord, type NewRecord } from '../../results/record.ts';
+import { sameAgain } from '../out-folder/advice.ts';
+import { readCases } from '../out-folder/folder-contents.ts';
+import { INDEX, writePages } from '../out-folder/folder-pages.ts';
 import type { CampaignRequest } from '../request.ts';
-import { sameAgain } from './advice.ts';
-import { readCases } from './folder-contents.ts';
-import { INDEX, writePages } from './folder-pages.ts';
 
 /** The results of a campaign. */
-type Ended = Pick<NewRecord, 'summary' | 'figures' | 'next'>;
+type FinishedCampaign = Pick<NewRecord, 'summary' | 'figures' | 'next'>;
 
 /**
  * Checks the output folder before anything is run. It must not be a file. Existing pages are overwritten only
@@ -54,9 +54,9 @@ export function checkFolder(
 }
 
 /** Returns an error message, or null on success. */
-export function leaveRecord(
+export function writeRecord(
   request: CampaignRequest,
-  ended: Ended,
+  ended: FinishedCampaign,
   systems: readonly System[],
   messages: Messages,
 ): string | null {
@@ -76,7 +76,7 @@ export function leaveRecord(
   }
 }
 
-function recordText(request: CampaignRequest, { summary, figures, next }: Ended): string {
+function recordText(request: CampaignRequest, { summary, figures, next }: FinishedCampaign): string {
   const { seeds = null, seconds = null, from, nodes = null, stopAt, stopOnFirst, known = null, jobs } = request;
   return formatRecord({
     programVersion,

@@ -3,11 +3,11 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { printable } from '../../../src/base/printable.ts';
-import { campaignTests } from '../../../src/report/machine/campaign-tests.ts';
-import { githubAnnotations } from '../../../src/report/machine/github.ts';
-import { junitXml } from '../../../src/report/machine/junit.ts';
-import { corpusTests } from '../../../src/report/machine/replay-tests.ts';
-import type { TestReport, TestResult } from '../../../src/report/machine/test-report.ts';
+import { campaignTests } from '../../../src/report/ci/campaign-tests.ts';
+import { githubAnnotations } from '../../../src/report/ci/github.ts';
+import { junitXml } from '../../../src/report/ci/junit.ts';
+import { corpusTests } from '../../../src/report/ci/replay-tests.ts';
+import type { TestReport, TestResult } from '../../../src/report/ci/test-report.ts';
 import { HOSTILE, hostile, record } from '../../support/campaign-record.ts';
 import { has } from '../../support/tools.ts';
 

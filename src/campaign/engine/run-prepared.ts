@@ -9,27 +9,27 @@ import type { CampaignSummary } from '../results/summary.ts';
 import type { CampaignStatus, CampaignWriter } from '../store/campaign-writer.ts';
 import type { StoredSettings } from '../store/settings.ts';
 import type { CampaignContext } from './context.ts';
-import { nextCommands } from './records/advice.ts';
-import { leaveRecord } from './records/leave-record.ts';
-import { exitCodeOf, summaryOf } from './records/summary.ts';
+import { nextCommands } from './out-folder/advice.ts';
+import { exitCodeOf, summaryOf } from './out-folder/summary.ts';
+import { writeRecord } from './records/write-record.ts';
 import type { CampaignRequest, CampaignSubject } from './request.ts';
-import { type Begun, RunningCampaign } from './running-campaign.ts';
+import { type EarlierResults, RunningCampaign } from './running-campaign.ts';
 
 /** Everything that is needed to run a campaign. */
-export interface Prepared {
+export interface PreparedCampaign {
   readonly request: CampaignRequest;
   readonly subject: CampaignSubject;
   readonly settings: StoredSettings;
   /** Null if the campaign is not stored. */
   readonly writer: CampaignWriter | null;
-  readonly begun: Begun | null;
+  readonly earlier: EarlierResults | null;
 }
 
-export interface PreparedInStore extends Prepared {
+export interface PreparedInStore extends PreparedCampaign {
   readonly writer: CampaignWriter;
 }
 
-export interface Ended {
+export interface FinishedCampaign {
   readonly exitCode: ExitCode;
   readonly summary: CampaignSummary;
 }
@@ -38,8 +38,8 @@ export interface Ended {
 const BEAT_MS = 1000;
 
 /** Runs the campaign, saves its results, and reports new violations. Only then does the store mark it as complete. */
-export async function conduct(prepared: Prepared, context: CampaignContext): Promise<Ended> {
-  const { request, subject, writer, begun } = prepared;
+export async function runPrepared(prepared: PreparedCampaign, context: CampaignContext): Promise<FinishedCampaign> {
+  const { request, subject, writer, earlier } = prepared;
   const beat = setInterval(() => {
     // Ignore the error: the next attempt to store results will fail too, and report it.
     try {
@@ -49,7 +49,7 @@ export async function conduct(prepared: Prepared, context: CampaignContext): Pro
     }
   }, BEAT_MS);
   try {
-    const running = new RunningCampaign(request, subject, writer, context, begun);
+    const running = new RunningCampaign(request, subject, writer, context, earlier);
     await running.run();
     const { summary, next, problem } = finish(prepared, running, context);
     context.emit({ type: 'result', summary, next });
@@ -78,7 +78,7 @@ interface Finished {
 }
 
 function finish(
-  { request, subject, settings, writer, begun }: Prepared,
+  { request, subject, settings, writer, earlier }: PreparedCampaign,
   running: RunningCampaign,
   messages: Messages,
 ): Finished {
@@ -87,7 +87,7 @@ function finish(
     fold,
     shrunk: shrinking.shrunk,
     corpusSize,
-    coverage: begun?.campaign.coverage ?? null,
+    coverage: earlier?.campaign.coverage ?? null,
     interrupted,
     wallSeconds,
     wallSecondsShrinking: shrinking.wallSeconds,
@@ -100,7 +100,7 @@ function finish(
   const unsaved =
     writer?.isLost === true
       ? null
-      : leaveRecord(request, { summary, figures, next }, knownSystems(subject.system), messages);
+      : writeRecord(request, { summary, figures, next }, knownSystems(subject.system), messages);
   return { summary, next, problem: error ?? unsaved };
 }
 
@@ -123,13 +123,13 @@ function end(
  * resumed campaign repeats the interrupted call.
  */
 async function report(
-  { writer, begun }: Prepared,
+  { writer, earlier }: PreparedCampaign,
   summary: CampaignSummary,
   { onViolation, signal }: CampaignContext,
 ): Promise<boolean> {
   if (onViolation === undefined) return true;
   const found = summary.violations.filter(
-    ({ sameAs, signature }) => sameAs === null && begun?.campaign.reported.has(signature) !== true,
+    ({ sameAs, signature }) => sameAs === null && earlier?.campaign.reported.has(signature) !== true,
   );
   for (const violation of found) {
     if (!signal.aborted) await onViolation(violation, summary);

@@ -10,8 +10,8 @@ import { systemSource } from '../../../loading/systems.ts';
 import type { Case } from '../../../run/cases/case-type.ts';
 import type { SavedCase } from '../../results/summary.ts';
 import type { StoredSettings } from '../../store/settings.ts';
-import { requestOf } from '../kept-request.ts';
 import type { CampaignRequest, StorePlace } from '../request.ts';
+import { requestOf } from '../stored-request.ts';
 import { programFileOf } from '../subject-name.ts';
 import { runAgain } from './advice.ts';
 
