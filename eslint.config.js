@@ -1,14 +1,13 @@
-// The linter: strict types everywhere, the conventions' limits, and the determinism rule for everything below cli and
-// page.
+// The linter: strict types and limits of size everywhere, and the rules of determinism for the pure folders.
 
 import { builtinModules } from 'node:module';
 import js from '@eslint/js';
 import tseslint from 'typescript-eslint';
 import { impureFolders } from './config/impure-folders.cjs';
 
-const belowCli = ['src/**/*.ts'];
+const sources = ['src/**/*.ts'];
 /** Code that may touch the machine. */
-const cli = impureFolders.map((folder) => `${folder}/**/*.ts`);
+const impure = impureFolders.map((folder) => `${folder}/**/*.ts`);
 const page = ['src/page/**/*.{ts,tsx}'];
 const javaScript = ['**/*.js', '**/*.mjs', '**/*.cjs'];
 
@@ -52,7 +51,7 @@ const impureGlobals = [
   'require',
   'eval',
   'Function',
-].map((name) => ({ name, message: 'Below cli a run is a pure function of its Case.' }));
+].map((name) => ({ name, message: 'A run is a pure function of its case.' }));
 
 /** Each of these is exact in IEEE 754; the rest of Math differs between engines, or is random. */
 const exactMath = /^(abs|ceil|clz32|floor|fround|imul|max|min|round|sign|sqrt|trunc)$/;
@@ -71,20 +70,20 @@ const impureSyntax = [
   },
   {
     selector: ':function[async=true], AwaitExpression, ForOfStatement[await=true]',
-    message: 'Below cli nothing waits.',
+    message: 'Pure code does not wait.',
   },
-  { selector: "TSTypeReference > Identifier[name='Promise']", message: 'Below cli nothing waits.' },
+  { selector: "TSTypeReference > Identifier[name='Promise']", message: 'Pure code does not wait.' },
   { selector: "MemberExpression[property.name='randomUUID']", message: 'Randomness comes through Choices alone.' },
   {
     selector: 'MemberExpression[property.name=/^(localeCompare|toLocale[A-Z].*)$/]',
     message: 'The locale is not part of the Case.',
   },
-  { selector: 'ImportExpression, MetaProperty', message: 'Below cli nothing is loaded at run time.' },
+  { selector: 'ImportExpression, MetaProperty', message: 'Pure code loads nothing at run time.' },
 ];
 
 const nodeModules = {
   regex: `^(node:|(${builtinModules.filter((name) => !name.startsWith('_')).join('|')})(/|$))`,
-  message: 'Only cli touches the machine.',
+  message: 'Only the folders in config/tsconfig.impure.json may use Node.js.',
 };
 const seedrandom = { regex: '^seedrandom(/|$)', message: 'Random streams are made in src/base alone.' };
 
@@ -141,8 +140,8 @@ export default tseslint.config(
   },
   {
     name: 'whitewater/determinism',
-    files: belowCli,
-    ignores: [...cli, ...page],
+    files: sources,
+    ignores: [...impure, ...page],
     rules: {
       'no-restricted-globals': ['error', ...impureGlobals],
       'no-restricted-syntax': ['error', forIn, noDefaultExport, ...impureSyntax],
@@ -156,7 +155,7 @@ export default tseslint.config(
   },
   {
     name: 'whitewater/impure-shell',
-    files: cli,
+    files: impure,
     rules: { 'no-restricted-imports': ['error', { patterns: [seedrandom] }] },
   },
   {

@@ -8,7 +8,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { MutantsResult } from '../../src/campaign/results/mutants-result.ts';
-import type { CampaignSummary, FoundViolation } from '../../src/campaign/results/summary.ts';
+import type { CampaignSummary, FoundViolation } from '../../src/campaign/results/summary-type.ts';
 import type { BisectResult } from '../../src/debug/bisect/bisect-result.ts';
 import type { HistoryResult } from '../../src/history/verdicts/verdict.ts';
 import type { CorpusResult, ReplayResult } from '../../src/run/replay-result.ts';

@@ -71,18 +71,29 @@ const BY_FLAG: ReadonlyMap<string, string> = new Map([
   ['time', 'seconds'],
 ]);
 
-/** Throws if an option is unknown or has an invalid value, or if options contradict each other. */
-export function checkOptions(options: unknown): void {
+/**
+ * Returns a plain copy of the options, including inherited ones. Throws if an option is unknown or has an invalid
+ * value, or if options contradict each other.
+ */
+export function checkedOptions(options: CampaignOptions): CampaignOptions {
+  const given = entriesOf(options);
+  for (const [name, value] of given) checkOption(name, value);
+  const defining = [...Object.keys(DEFINING), 'continue'].find((name) => (given.get(name) ?? false) !== false);
+  if (given.has('resume') && defining !== undefined) {
+    throw usageError(`runCampaign: resume uses the options that the campaign was started with; remove ${defining}`);
+  }
+  return Object.fromEntries(given);
+}
+
+function entriesOf(options: unknown): ReadonlyMap<string, unknown> {
   if (typeof options !== 'object' || options === null || Array.isArray(options)) {
     throw usageError(`runCampaign takes an object of options, such as { seeds: 100 }; found ${shownValue(options)}`);
   }
-  const given = new Map<string, unknown>(Object.entries(options).filter(([, value]) => value !== undefined));
-  for (const [name, value] of given) checkOption(name, value);
-  if (!given.has('resume')) return;
-  const other = [...Object.keys(DEFINING), 'continue'].find((name) => (given.get(name) ?? false) !== false);
-  if (other !== undefined) {
-    throw usageError(`runCampaign: resume uses the options that the campaign was started with; remove ${other}`);
-  }
+  const entries = [...Object.keys(options), ...RULES.keys()].map((name): [string, unknown] => [
+    name,
+    Reflect.get(options, name),
+  ]);
+  return new Map(entries.filter(([, value]) => value !== undefined));
 }
 
 function checkOption(name: string, value: unknown): void {

@@ -1,7 +1,7 @@
 /** The events with which a campaign reports what it does. */
 import type { ExitCode } from '../../io/exit.ts';
 import type { Advice } from '../../report/terminal/advice.ts';
-import type { CampaignSummary } from '../results/summary.ts';
+import type { CampaignSummary } from '../results/summary-type.ts';
 
 /**
  * What a campaign reports while it runs. `started`, `stopped`, `result` and `ended` occur once each, in this order.

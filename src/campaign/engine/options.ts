@@ -1,10 +1,10 @@
 /** The options of `runCampaign`. They have the meaning and the defaults of the options of `whitewater campaign`. */
 import type { Json } from '../../kernel/plan-parts.ts';
 import type { StopAt } from '../../run/cases/case-type.ts';
-import type { CampaignSummary, FoundViolation } from '../results/summary.ts';
+import type { CampaignSummary, FoundViolation } from '../results/summary-type.ts';
 import type { CampaignEvent } from './events.ts';
 
-/** All options can be omitted. Paths are relative to the current directory. */
+/** All options can be omitted. Paths are relative to the current directory, which must not change meanwhile. */
 export interface CampaignOptions extends DefiningOptions, CampaignHooks {
   /** The folder for the failing cases, for `campaign.json` and for the store. Default: `reports`. */
   readonly out?: string | undefined;
@@ -67,12 +67,15 @@ export interface CampaignHooks {
    * and returned with `interrupted: true`; `resume` continues from there.
    */
   readonly signal?: AbortSignal | undefined;
-  /** Receives each event. If it throws, the campaign stops as with `signal`, and `runCampaign` rejects with it. */
-  readonly onEvent?: ((event: CampaignEvent) => void) | undefined;
+  /**
+   * Receives each event. The campaign continues without waiting for a returned promise. If the function throws or its
+   * promise is rejected, the campaign stops as with `signal`, and `runCampaign` rejects with the error.
+   */
+  readonly onEvent?: ((event: CampaignEvent) => unknown) | undefined;
   /**
    * Called and awaited for the first violation of each new signature, after shrinking, unless the campaign was
    * interrupted. The store remembers completed calls, so a resumed campaign does not repeat them. If it throws,
    * `runCampaign` rejects with the error, and the resumed campaign repeats this call.
    */
-  readonly onViolation?: ((violation: FoundViolation, summary: CampaignSummary) => Promise<void> | void) | undefined;
+  readonly onViolation?: ((violation: FoundViolation, summary: CampaignSummary) => unknown) | undefined;
 }

@@ -115,10 +115,9 @@ export function whatChanged(
   request: CampaignRequest,
   { source, system, profile, runUserCode }: CampaignSubject,
 ): string | null {
-  if (row.program_version !== programVersion) {
-    return (
-      `it was started by version ${row.program_version}, ` + `and the same seed is a different run in ${programVersion}`
-    );
+  const version = row.program_version;
+  if (version !== programVersion) {
+    return `it was started by version ${version}, and the same seed is a different run in ${programVersion}`;
   }
   const spec = {
     source,

@@ -63,8 +63,8 @@ export interface CampaignRequest {
 /** The options that do not affect the result of a campaign. */
 export type LocalOptions = Pick<CampaignRequest, 'out' | 'html' | 'force' | 'queue' | 'jobs' | 'commandLine'>;
 
-/** The part of a place that is needed to read and describe stored campaigns. */
-export type StorePlace = Pick<LocalOptions, 'out' | 'commandLine'>;
+/** The options that are needed to read and describe stored campaigns. */
+export type StoreOptions = Pick<LocalOptions, 'out' | 'commandLine'>;
 
 /** The system that a campaign tests, and its known bugs. */
 export interface CampaignSubject {

@@ -8,7 +8,7 @@ import type { Messages } from '../../io/messages.ts';
 import { profileOf } from '../../loading/run-options.ts';
 import { valueTexts } from '../../loading/value-texts.ts';
 import type { Profile, System } from '../../system-interface/system.ts';
-import type { CampaignSummary } from '../results/summary.ts';
+import type { CampaignSummary } from '../results/summary-type.ts';
 import type { RoundOf, Series } from '../store/series.ts';
 import type { Store } from '../store/store.ts';
 import type { CampaignContext } from './context.ts';

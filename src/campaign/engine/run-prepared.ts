@@ -5,7 +5,7 @@ import { EXIT, type ExitCode, reasonOf } from '../../io/exit.ts';
 import type { Messages } from '../../io/messages.ts';
 import { knownSystems } from '../../loading/systems.ts';
 import type { Advice } from '../../report/terminal/advice.ts';
-import type { CampaignSummary } from '../results/summary.ts';
+import type { CampaignSummary } from '../results/summary-type.ts';
 import type { CampaignStatus, CampaignWriter } from '../store/campaign-writer.ts';
 import type { StoredSettings } from '../store/settings.ts';
 import type { CampaignContext } from './context.ts';

@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import { shown } from '../../io/invocation.ts';
 import { systemSource } from '../../loading/systems.ts';
 import type { StoredSettings } from '../store/settings.ts';
-import type { CampaignRequest, LocalOptions, StorePlace } from './request.ts';
+import type { CampaignRequest, LocalOptions, StoreOptions } from './request.ts';
 
 /** Returns all settings that are stored, except those that depend on the system. */
 export function keptRequest(request: CampaignRequest): Omit<StoredSettings, 'setup' | 'knownSignatures' | 'merged'> {
@@ -45,7 +45,7 @@ export function keptRequest(request: CampaignRequest): Omit<StoredSettings, 'set
  * Returns the options of a stored campaign. `place` contains the options that do not affect the result, such
  * as the output folder.
  */
-export function requestOf(settings: StoredSettings, place: Partial<LocalOptions> & StorePlace): CampaignRequest {
+export function requestOf(settings: StoredSettings, place: Partial<LocalOptions> & StoreOptions): CampaignRequest {
   const { out, html = false, force = false, commandLine, queue, jobs = 1 } = place;
   const {
     seeds,

@@ -5,7 +5,7 @@
  */
 import { chanceOfFewer, type Frequency } from '../../base/statistics.ts';
 import type { CheckerClass } from '../../facts/checker.ts';
-import type { CampaignSummary } from './summary.ts';
+import type { CampaignSummary } from './summary-type.ts';
 
 export interface ComparedSignature {
   readonly signature: string;

@@ -4,7 +4,7 @@
  * of distinct situations is limited, and reaching the limit is reported.
  */
 import { at } from '../../base/assert.ts';
-import type { CoverageFigures } from './fold-schema.ts';
+import type { CoverageFigures } from './summary-type.ts';
 
 /** The maximum number of distinct situations. Each takes about 60 bytes. */
 const MOST_STATES = 500_000;

@@ -4,7 +4,7 @@ import type { CoverageWatch, Inspection, System } from '../../system-interface/s
 
 export class Covered {
   private readonly system: System;
-  private earlier: CoverageWatch | undefined;
+  private begun: CoverageWatch | undefined;
 
   constructor(system: System) {
     this.system = system;
@@ -16,8 +16,8 @@ export class Covered {
    */
   get watch(): (moment: Moment, inspection: Inspection) => Observer {
     return (moment, inspection) => {
-      this.earlier = this.system.cover?.(moment, inspection);
-      return this.earlier?.observer ?? {};
+      this.begun = this.system.cover?.(moment, inspection);
+      return this.begun?.observer ?? {};
     };
   }
 
@@ -26,6 +26,6 @@ export class Covered {
    * distinguish situations.
    */
   result(): { readonly states?: readonly number[] } {
-    return this.earlier === undefined ? {} : { states: this.earlier.states() };
+    return this.begun === undefined ? {} : { states: this.begun.states() };
   }
 }

@@ -5,7 +5,6 @@ import type { DocumentOf } from '../../system-interface/parse.ts';
 import type { Parsed } from '../../system-interface/system.ts';
 
 export type FoldState = DocumentOf<typeof foldSchema>;
-export type CoverageFigures = DocumentOf<typeof coverageSchema>;
 export type DistributionState = DocumentOf<typeof distributionStateSchema>;
 
 export function parseFoldState(json: unknown): Parsed<FoldState> {
@@ -16,25 +15,14 @@ const whole = z.int().min(0);
 const text = z.string();
 const checkerClass = z.enum(['rule', 'outcome', 'client']);
 
+/** The schema of `CoverageFigures`. */
 export const coverageSchema = z.object({
-  /** The number of runs whose situations are known. */
   runs: whole,
   states: whole,
-  /** For each tenth of the runs, the number of situations that these runs were the first to reach. */
   newStatesByTenth: z.array(whole),
-  /** The number of situations that exactly one run reached, and exactly two runs. */
   seenOnce: whole,
   seenTwice: whole,
-  /** Null if the runs are not independent samples, because the estimates are valid only for those. */
-  estimate: z
-    .object({
-      /** The probability that one more run reaches a new situation. */
-      chanceOfNew: z.number().min(0),
-      /** A lower bound for the number of situations that no run reached. */
-      unseenAtLeast: whole,
-    })
-    .nullable(),
-  /** Whether the limit of distinct situations was exceeded. The figures are then too low. */
+  estimate: z.object({ chanceOfNew: z.number().min(0), unseenAtLeast: whole }).nullable(),
   full: z.boolean(),
 });
 

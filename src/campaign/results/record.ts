@@ -7,6 +7,7 @@ import { parseDocument } from '../../run/cases/problems.ts';
 import type { DocumentOf } from '../../system-interface/parse.ts';
 import type { Problem } from '../../system-interface/system.ts';
 import { coverageSchema } from './fold-schema.ts';
+import type { CampaignSummary } from './summary-type.ts';
 
 /**
  * Must be increased if a program would misread files that were written in the other format. Files with a
@@ -43,7 +44,6 @@ const list = z.array(text);
 const amount = z.number().min(0);
 const checkerClass = z.enum(['rule', 'outcome', 'client']);
 
-/** The shrunk case of the first failing run with a signature. */
 const shrunk = z
   .object({
     file: text,
@@ -52,38 +52,24 @@ const shrunk = z
     decisions: whole,
     nodes: whole,
     events: whole,
-    /**
-     * Whether the case contains all its decisions explicitly. If not, some are still drawn from the seed and
-     * not counted.
-     */
     writtenOut: z.boolean(),
-    /** Whether nothing more can be removed. False if the attempts were used up before. */
     complete: z.boolean(),
   })
   .nullable();
 
 const violation = z.object({
-  /**
-   * The seed. In a guided campaign it is the number of the run, which cannot be replayed from a seed, only
-   * from its case.
-   */
   seed: whole,
   checker: text,
   class: checkerClass,
   signature: text,
   message: text,
-  /** Details for the message, one line each. */
   evidence: list,
-  /** What clients observed in the same run, or null if they observed no violation. */
   seenByClients: z.object({ checker: text, message: text, evidence: list }).nullable(),
   source: text,
   event: whole,
   case: text.nullable(),
   replay: text,
-  /** The file of the shrunk case. Only the first violation with a signature has one. */
   shrunk: text.nullable(),
-  /** The first seed with the same signature, or null if this is the first. */
-  /** The page with the recording of the run. Only if the run can't be repeated. */
   page: z.string().optional(),
   sameAs: whole.nullable(),
 });
@@ -94,45 +80,29 @@ const signature = z.object({
   class: checkerClass,
   count: whole,
   firstSeed: whole,
-  /** The file of a known case with this signature, or null if the signature is new. */
   known: text.nullable(),
   shrunk,
 });
 
-/** The result of a campaign. `campaign --json` prints it, and the readable summary is derived from it. */
-export const summarySchema = z.object({
+const summarySchema: z.ZodType<CampaignSummary> = z.object({
   system: text,
   profile: text,
   mutant: text.nullable(),
-  /**
-   * Values that were the same in every run (`--set`), such as `preVote=true`. Absent if all values were
-   * drawn.
-   */
   set: list.exactOptional(),
-  /** Why no run of this profile can show the mutant. Null if some run can, or if there is no mutant. */
   unreachable: text.nullable(),
-  /** Whether the profile has faults that the system does not promise to tolerate. */
   beyondModel: z.boolean(),
-  /** The maximum number of attempts to shrink each new signature. 0 disables shrinking. */
   shrinkAttempts: whole,
-  /** Guided campaigns also have their number of generations, and of plans that are kept for mutation. */
   guided: z.boolean(),
   generations: whole.exactOptional(),
   corpusSize: whole.exactOptional(),
-  /**
-   * The first of the consecutive seeds, and their number. `failed` includes seeds whose violations are not
-   * listed, and `knownFailures` is the number of failed seeds with only known violations.
-   */
   firstSeed: whole,
   seeds: whole,
   passed: whole,
   failed: whole,
   knownFailures: whole,
   unknown: whole,
-  /** The first few violations of each new signature. */
   violations: z.array(violation),
   signatures: z.array(signature),
-  /** The first hundred runs without a verdict. Guided campaigns also save their cases. */
   undecided: z.array(
     z.object({
       seed: whole,
@@ -142,7 +112,6 @@ export const summarySchema = z.object({
       replay: text.exactOptional(),
     }),
   ),
-  /** `wallSeconds` does not include the time for shrinking. */
   events: whole,
   virtualSeconds: amount,
   wallSeconds: amount,
@@ -150,7 +119,6 @@ export const summarySchema = z.object({
   eventsPerSecond: amount,
   digest: text,
   sometimes: z.record(text, whole),
-  /** Null if the system does not distinguish situations. */
   coverage: coverageSchema.extend({ goalsNeverReached: list }).nullable(),
   interrupted: z.boolean(),
   error: text.exactOptional(),

@@ -1,17 +1,7 @@
-/**
- * The result of a campaign as plain JSON. `campaign --json` prints it, and the readable summary is derived
- * from it.
- */
+/** Creates the summary of a campaign from its fold. */
 import type { Violation } from '../../facts/checker.ts';
-import type { DocumentOf } from '../../system-interface/parse.ts';
 import type { CampaignFold } from './fold.ts';
-import type { CoverageFigures } from './fold-schema.ts';
-import type { summarySchema } from './record.ts';
-
-export type CampaignSummary = DocumentOf<typeof summarySchema>;
-export type FoundViolation = CampaignSummary['violations'][number];
-export type SignatureSummary = CampaignSummary['signatures'][number];
-export type ShrunkCase = NonNullable<SignatureSummary['shrunk']>;
+import type { CampaignSummary, CoverageFigures, FoundViolation, ShrunkCase } from './summary-type.ts';
 
 type Settings = 'system' | 'profile' | 'mutant' | 'set' | 'unreachable' | 'beyondModel' | 'shrinkAttempts';
 

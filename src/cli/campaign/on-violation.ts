@@ -5,7 +5,7 @@
  */
 import { spawn } from 'node:child_process';
 import { resolve } from 'node:path';
-import type { CampaignSummary, FoundViolation } from '../../campaign/results/summary.ts';
+import type { CampaignSummary, FoundViolation } from '../../campaign/results/summary-type.ts';
 import { reasonOf } from '../../io/exit.ts';
 
 /** The command is stopped after this time. */

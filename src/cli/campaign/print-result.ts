@@ -1,5 +1,5 @@
 /** Prints the summary of a campaign, whether it has just run, was stored, or was merged. */
-import type { CampaignSummary } from '../../campaign/results/summary.ts';
+import type { CampaignSummary } from '../../campaign/results/summary-type.ts';
 import { campaignText, headLines } from '../../report/campaigns/campaign-text.ts';
 import { campaignTests } from '../../report/ci/campaign-tests.ts';
 import type { Advice } from '../../report/terminal/advice.ts';

@@ -4,7 +4,7 @@ import { printable } from '../../base/printable.ts';
 import type { Caller } from '../../campaign/engine/context.ts';
 import type { CampaignEvent } from '../../campaign/engine/events.ts';
 import type { CampaignHooks } from '../../campaign/engine/options.ts';
-import type { CampaignSummary, FoundViolation } from '../../campaign/results/summary.ts';
+import type { CampaignSummary, FoundViolation } from '../../campaign/results/summary-type.ts';
 import type { ProgressState } from '../../io/progress.ts';
 import { WHOLE_PROCESS } from '../../loading/whole-process.ts';
 import type { Advice } from '../../report/terminal/advice.ts';

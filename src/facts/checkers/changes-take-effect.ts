@@ -43,8 +43,8 @@ export class ChangesTakeEffect implements Checker {
     if (fulfils(configuration, wanted) || fulfils(ghosts.configurationAt(position) ?? configuration, wanted)) return;
     const learners =
       configuration.learners.length === 0 ? '' : `, and its learners ${configuration.learners.join(', ')}`;
-    const message =
-      `Node ${id} answered that ${described(wanted)}, ` + `but its voters are ${inWords(configuration)}${learners}.`;
+    const voters = inWords(configuration);
+    const message = `Node ${id} answered that ${described(wanted)}, but its voters are ${voters}${learners}.`;
     report({
       checker: this,
       clause: 'change-not-made',

@@ -149,8 +149,8 @@ function unfinishedBy(leader: NodeView, { nodes, gone }: Ghosts): Lack | undefin
   // A member that is gone for good never answers, so the leader keeps probing it.
   if ([...gone].some((id) => isMember(configuration, id))) return undefined;
   if (leader.probed > 0) {
-    const what =
-      `the leader, node ${leader.id}, ` + `did not find out where the logs of ${leader.probed} followers match its own`;
+    const { id, probed } = leader;
+    const what = `the leader, node ${id}, did not find out where the logs of ${probed} followers match its own`;
     return { clause: 'still-probing', what };
   }
   if (leader.installing > 0) {

@@ -101,9 +101,8 @@ function jumpSentence(jump: BisectJump, points: readonly BisectPoint[], inevitab
   const became = event === inevitable ? 'inevitable' : howLikely(from, to);
   const change = `from ${percent(from)} to ${percent(to)}`;
   if (event === afterEvent + 1) {
-    return (
-      `The violation became ${became} (${change}) at event ${grouped(event)}, ` + `${milliseconds(virtualMs)}: ${text}.`
-    );
+    const moment = `event ${grouped(event)}, ${milliseconds(virtualMs)}`;
+    return `The violation became ${became} (${change}) at ${moment}: ${text}.`;
   }
   const sinceMs = points.find((point) => point.event === afterEvent)?.virtualMs ?? 0;
   return (

@@ -3,7 +3,8 @@
  * that it reached, and suggested commands.
  */
 import { printable } from '../../base/printable.ts';
-import { type CampaignSummary, type FoundViolation, noteworthyViolations } from '../../campaign/results/summary.ts';
+import { noteworthyViolations } from '../../campaign/results/summary.ts';
+import type { CampaignSummary, FoundViolation } from '../../campaign/results/summary-type.ts';
 import { type Advice, adviceLines } from '../terminal/advice.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { counted, grouped, table } from '../terminal/table.ts';

@@ -4,7 +4,7 @@
 import { printable } from '../../base/printable.ts';
 import type { Frequency } from '../../base/statistics.ts';
 import type { CampaignComparison, ComparedSignature } from '../../campaign/results/compare.ts';
-import type { CampaignSummary } from '../../campaign/results/summary.ts';
+import type { CampaignSummary } from '../../campaign/results/summary-type.ts';
 import { type Advice, adviceLines } from '../terminal/advice.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { percent } from '../terminal/percent.ts';

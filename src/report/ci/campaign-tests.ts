@@ -2,7 +2,8 @@
  * Reports a campaign as tests: one for each signature, one for the seeds that passed, and one for those
  * without a verdict.
  */
-import { type CampaignSummary, type SignatureSummary, noteworthyViolations } from '../../campaign/results/summary.ts';
+import { noteworthyViolations } from '../../campaign/results/summary.ts';
+import type { CampaignSummary, SignatureSummary } from '../../campaign/results/summary-type.ts';
 import { campaignVerdict, failedWords, nounOf } from '../campaigns/campaign-text.ts';
 import { counted, grouped } from '../terminal/table.ts';
 import type { TestReport, TestResult } from './test-report.ts';

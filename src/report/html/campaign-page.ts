@@ -1,6 +1,6 @@
 /** The page of a finished campaign. `report` and `campaign --html` create it from `campaign.json`. */
 import type { CampaignRecord } from '../../campaign/results/record.ts';
-import type { CampaignSummary } from '../../campaign/results/summary.ts';
+import type { CampaignSummary } from '../../campaign/results/summary-type.ts';
 import { campaignVerdict, failedWords, nounOf, placeRemarks } from '../campaigns/campaign-text.ts';
 import { counted, grouped, textColumns, toThree } from '../terminal/table.ts';
 import { curveSection, goalSection, missedGoals } from './campaign-goals.ts';

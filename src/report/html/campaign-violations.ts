@@ -2,13 +2,13 @@
  * The part of a campaign's page that lists the violations: a description in one sentence, links to the runs,
  * and the command that replays them.
  */
-import {
-  type CampaignSummary,
-  type FoundViolation,
-  type ShrunkCase,
-  type SignatureSummary,
-  noteworthyViolations,
-} from '../../campaign/results/summary.ts';
+import { noteworthyViolations } from '../../campaign/results/summary.ts';
+import type {
+  CampaignSummary,
+  FoundViolation,
+  ShrunkCase,
+  SignatureSummary,
+} from '../../campaign/results/summary-type.ts';
 import { nounOf } from '../campaigns/campaign-text.ts';
 import { SEVERITIES } from '../terminal/severities.ts';
 import { counted, grouped } from '../terminal/table.ts';

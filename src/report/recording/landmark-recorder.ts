@@ -14,7 +14,7 @@ import type { Landmark } from './run-view.ts';
  * Faults without a landmark of their own. For crashes and restarts, the node's own event is recorded.
  * Requests and deliveries are not really faults.
  */
-const TOLD_ELSEWHERE: readonly FaultAction['type'][] = ['crash', 'retire', 'restart', 'request', 'deliver'];
+const RECORDED_ELSEWHERE: readonly FaultAction['type'][] = ['crash', 'retire', 'restart', 'request', 'deliver'];
 
 export class LandmarkRecorder {
   private readonly describeCommand: (command: Json) => string;
@@ -34,7 +34,7 @@ export class LandmarkRecorder {
     };
     return {
       fault: (action, subject, nodes = []) => {
-        if (TOLD_ELSEWHERE.includes(action.type) || isOfNoLink(action, subject)) return;
+        if (RECORDED_ELSEWHERE.includes(action.type) || isOfNoLink(action, subject)) return;
         const node = !('node' in action) ? null : action.node === 'subject' ? subject : action.node;
         add('fault', node, describeFault(action, { subject, nodes, command: this.describeCommand }));
       },

@@ -44,9 +44,8 @@ export function describeCrash({ unsynced, kept, torn, lied = 0 }: CrashDamage): 
   if (unsynced === 0) return 'crashes (all its writes were on disk)';
   if (lied > 0) {
     const later = lied === unsynced ? '' : ', and all later records';
-    return (
-      `crashes (loses ${lied === 1 ? 'a record' : `${lied} records`} ` + `that its disk had reported as synced${later})`
-    );
+    const records = lied === 1 ? 'a record' : `${lied} records`;
+    return `crashes (loses ${records} that its disk had reported as synced${later})`;
   }
   const last = torn ? '; a torn record remains on disk' : '';
   if (kept === unsynced) {

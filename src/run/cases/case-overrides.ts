@@ -58,9 +58,8 @@ function nameProblem(
   }
   const clients = workload.clients + (workload.operator === undefined ? 0 : 1);
   if (client !== undefined && Number(client) > clients) {
-    return (
-      `names client ${client}, ` + `but this case has ${clients === 0 ? 'no clients' : `only clients up to ${clients}`}`
-    );
+    const existing = clients === 0 ? 'no clients' : `only clients up to ${clients}`;
+    return `names client ${client}, but this case has ${existing}`;
   }
   if (node !== undefined && !isNode(node, nodes)) return strangerProblem(node, nodes);
   if (timer === undefined || system.timers.includes(timer)) return null;

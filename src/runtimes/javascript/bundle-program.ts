@@ -176,8 +176,8 @@ function aboutItself(text: string, path: string, entry: string): string {
   const filename = pathOnMachine(path, entry);
   const about = { filename, dirname: dirname(filename), url: `file://${encodeURI(filename)}`, isMain: path === entry };
   const main = text.includes('require.main') ? `,main:${path === entry ? 'module' : 'undefined'}` : '';
-  const definition =
-    `${STRICT.test(text) ? '"use strict";' : ''}var ` + `whitewaterFile={...${JSON.stringify(about)}${main}};`;
+  const strict = STRICT.test(text) ? '"use strict";' : '';
+  const definition = `${strict}var whitewaterFile={...${JSON.stringify(about)}${main}};`;
   return definition + text.replace(OWN_REQUIRE, '');
 }
 

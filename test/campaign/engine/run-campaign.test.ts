@@ -44,7 +44,36 @@ test('the events follow the course of the campaign', async () => {
   ]);
 });
 
+test('inherited options and methods count, and methods are called on their object', async () => {
+  const called = new Set<string>();
+  const callers = new Set<unknown>();
+  const noting = (name: string) =>
+    function (this: unknown) {
+      called.add(name);
+      callers.add(this);
+    };
+  const inherited = { ...FAILING, out: folder(), onEvent: noting('onEvent'), onViolation: noting('onViolation') };
+  const options = Object.create(inherited) as CampaignOptions;
+  expect(await runCampaign(options)).toMatchObject({ mutant: 'no-uptodate', seeds: 8 });
+  expect([...called]).toEqual(['onEvent', 'onViolation']);
+  expect([...callers].map((caller) => caller === options)).toEqual([true]);
+});
+
 describe('a campaign that is stopped', () => {
+  test.each(['started', 'ended'])('by an asynchronous error of onEvent at %s rejects with it', async (failing) => {
+    const onEvent = async ({ type }: CampaignEvent): Promise<void> => {
+      await new Promise(setImmediate);
+      if (type === failing) throw new Error('mine');
+    };
+    await expect(runCampaign({ ...FAILING, out: folder(), onEvent })).rejects.toThrow('mine');
+  });
+
+  test('during onViolation counts as interrupted', async () => {
+    const stop = new AbortController();
+    const options = { ...FAILING, out: folder(), signal: stop.signal, onViolation: () => stop.abort() };
+    expect(await runCampaign(options)).toMatchObject({ seeds: 8, interrupted: true });
+  });
+
   test('returns its results so far, and is resumed to the digest of one that was not stopped', async () => {
     const options = { ...FAILING, out: folder() };
     const stop = new AbortController();
@@ -82,7 +111,7 @@ describe('a campaign that is stopped', () => {
     await expect(runCampaign({ ...FAILING, out, onViolation })).rejects.toThrow('mine');
     const reported: string[] = [];
     const resume = async () =>
-      runCampaign({ resume: 1, out, onViolation: ({ signature }) => void reported.push(signature) });
+      runCampaign({ resume: 1, out, onViolation: ({ signature }) => reported.push(signature) });
     const { signatures } = await resume();
     expect(signatures).not.toEqual([]);
     await resume();

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { compareCampaigns } from '../../../src/campaign/results/compare.ts';
-import type { CampaignSummary } from '../../../src/campaign/results/summary.ts';
+import type { CampaignSummary } from '../../../src/campaign/results/summary-type.ts';
 import { record } from '../../support/campaign-record.ts';
 
 function campaign(

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Coverage } from '../../../src/campaign/results/coverage.ts';
-import type { CoverageFigures } from '../../../src/campaign/results/fold-schema.ts';
+import type { CoverageFigures } from '../../../src/campaign/results/summary-type.ts';
 
 function covered(runs: readonly (readonly number[])[], most?: number): CoverageFigures {
   return coverageOf(runs, most).figures(true);

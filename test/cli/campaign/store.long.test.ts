@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import { DatabaseSync } from '@photostructure/sqlite';
 import { describe, expect, test, vi } from 'vitest';
 import type { CampaignRecord } from '../../../src/campaign/results/record.ts';
-import type { CampaignSummary } from '../../../src/campaign/results/summary.ts';
+import type { CampaignSummary } from '../../../src/campaign/results/summary-type.ts';
 import type { ListedCampaign } from '../../../src/report/campaigns/campaigns-text.ts';
 import { failingSeed, RARE_SIGNATURE } from '../../support/failing-cases.ts';
 import { folder } from '../../support/folder.ts';

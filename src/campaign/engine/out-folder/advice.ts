@@ -7,7 +7,8 @@ import { valueWords } from '../../../loading/value-texts.ts';
 import type { Advice } from '../../../report/terminal/advice.ts';
 import type { System } from '../../../system-interface/system.ts';
 import { findVariant } from '../../../system-interface/variants.ts';
-import { type CampaignSummary, type FoundViolation, noteworthyViolations } from '../../results/summary.ts';
+import { noteworthyViolations } from '../../results/summary.ts';
+import type { CampaignSummary, FoundViolation } from '../../results/summary-type.ts';
 import { type CampaignRequest, DEFAULT_OUT } from '../request.ts';
 
 /** Returns the command that replays this seed with the settings of the campaign. */

@@ -10,7 +10,7 @@ import { systemSource } from '../../../loading/systems.ts';
 import type { Case } from '../../../run/cases/case-type.ts';
 import type { SavedCase } from '../../results/summary.ts';
 import type { StoredSettings } from '../../store/settings.ts';
-import type { CampaignRequest, StorePlace } from '../request.ts';
+import type { CampaignRequest, StoreOptions } from '../request.ts';
 import { requestOf } from '../stored-request.ts';
 import { programFileOf } from '../subject-name.ts';
 import { runAgain } from './advice.ts';
@@ -72,7 +72,7 @@ export function savedCases(
 }
 
 /** Returns the cases of a stored campaign. */
-export function storedCases(settings: StoredSettings, place: StorePlace): SavedCases {
+export function storedCases(settings: StoredSettings, place: StoreOptions): SavedCases {
   return savedCases(requestOf(settings, place), settings.setup, Object.values(settings.knownSignatures));
 }
 

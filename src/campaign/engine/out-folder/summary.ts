@@ -7,10 +7,11 @@ import { shown } from '../../../io/invocation.ts';
 import { valueTexts } from '../../../loading/value-texts.ts';
 import { GENERATION } from '../../guidance/guided-search.ts';
 import type { CampaignFold } from '../../results/fold.ts';
-import { type CampaignCourse, type CampaignSummary, type ShrunkCase, summarise } from '../../results/summary.ts';
+import { type CampaignCourse, summarise } from '../../results/summary.ts';
+import type { CampaignSummary, ShrunkCase } from '../../results/summary-type.ts';
 import type { StoredSettings } from '../../store/settings.ts';
 import type { StoredCampaign, StoredShrunk } from '../../store/stored-campaign.ts';
-import type { StorePlace } from '../request.ts';
+import type { StoreOptions } from '../request.ts';
 import { type SavedCases, storedCases } from './saved-cases.ts';
 
 /** `broken` is the number of seeds on which the program itself failed. */
@@ -59,7 +60,7 @@ export function summaryOf(
 /** Returns the summary of a campaign that is stored in the folder `place.out`. */
 export function storedSummary(
   { row, fold, shrunk, corpusSize, coverage }: StoredCampaign,
-  place: StorePlace,
+  place: StoreOptions,
 ): CampaignSummary {
   const { settings } = row;
   return summaryOf(settings, storedCases(settings, place), {

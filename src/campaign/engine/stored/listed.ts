@@ -6,7 +6,7 @@ import type { CampaignRow } from '../../store/stored-campaign.ts';
 export function listed(row: CampaignRow): ListedCampaign {
   const {
     id,
-    started: earlier,
+    started: begun,
     updated,
     status,
     system,
@@ -26,7 +26,7 @@ export function listed(row: CampaignRow): ListedCampaign {
   } = row;
   return {
     id,
-    earlier,
+    begun,
     updated,
     status,
     system,

@@ -10,7 +10,7 @@ import type { Messages } from '../../../io/messages.ts';
 import { makeFolder } from '../../../io/whole-file.ts';
 import type { Advice } from '../../../report/terminal/advice.ts';
 import { CampaignFold } from '../../results/fold.ts';
-import type { CampaignSummary } from '../../results/summary.ts';
+import type { CampaignSummary } from '../../results/summary-type.ts';
 import type { StoredSettings } from '../../store/settings.ts';
 import { Store } from '../../store/store.ts';
 import type { CampaignRow, StoredCampaign, StoredShrunk } from '../../store/stored-campaign.ts';
@@ -18,7 +18,7 @@ import { afterFindings } from '../out-folder/advice.ts';
 import { type SavedCases, storedCases } from '../out-folder/saved-cases.ts';
 import { exitCodeOf, storedSummary } from '../out-folder/summary.ts';
 import { writeRecord } from '../records/write-record.ts';
-import type { StorePlace } from '../request.ts';
+import type { StoreOptions } from '../request.ts';
 import { MOST_SHRUNK } from '../shrinking.ts';
 import { requestOf } from '../stored-request.ts';
 import { findParts, type Part } from './parts.ts';
@@ -35,7 +35,7 @@ export interface Merged {
  * `given` contains folders with a store, or single campaigns in them (`DIR#ID`). The merged campaign is stored
  * in the folder `place.out`.
  */
-export function mergeCampaigns(given: readonly string[], place: StorePlace, messages: Messages): Merged {
+export function mergeCampaigns(given: readonly string[], place: StoreOptions, messages: Messages): Merged {
   const { out, commandLine } = place;
   const parts = findParts(given, place);
   const [first, last] = [parts[0], parts.at(-1)];

@@ -6,7 +6,7 @@ import { usageError } from '../../../io/exit.ts';
 import { type CommandLine, shown } from '../../../io/invocation.ts';
 import type { StoredPart } from '../../store/store.ts';
 import type { CampaignRow } from '../../store/stored-campaign.ts';
-import type { StorePlace } from '../request.ts';
+import type { StoreOptions } from '../request.ts';
 import { campaignName, findCampaign } from './references.ts';
 import { differences } from './what-ran.ts';
 
@@ -18,7 +18,7 @@ export interface Part extends StoredPart {
  * Returns the parts in the order of their seeds. `given` contains folders of stores or single campaigns, as
  * on the command line.
  */
-export function findParts(given: readonly string[], place: StorePlace): readonly Part[] {
+export function findParts(given: readonly string[], place: StoreOptions): readonly Part[] {
   return neededOf(
     given.flatMap((each) => partsIn(each, place)),
     place.commandLine,
@@ -29,7 +29,7 @@ export function findParts(given: readonly string[], place: StorePlace): readonly
  * Finds the campaigns that a folder stands for: its latest campaign. If that is a shard, all shards of the
  * same campaign are included.
  */
-function partsIn(given: string, place: StorePlace): readonly Part[] {
+function partsIn(given: string, place: StoreOptions): readonly Part[] {
   const { store, id, isExact } = findCampaign(given, place);
   const rows = store.rows();
   // Skip the results of earlier merges, unless there is nothing else.

@@ -6,7 +6,7 @@ import { printable } from '../../../base/printable.ts';
 import { usageError } from '../../../io/exit.ts';
 import { type CommandLine, shown } from '../../../io/invocation.ts';
 import { Store, type StoredPart } from '../../store/store.ts';
-import type { StorePlace } from '../request.ts';
+import type { StoreOptions } from '../request.ts';
 
 export interface Reference extends StoredPart {
   /** Whether the argument names one campaign, and not only a folder. */
@@ -17,7 +17,7 @@ export interface Reference extends StoredPart {
  * `7` and `last` are campaigns of the store in `out`. `DIR` is the latest campaign of another store, and
  * `DIR#7` is any campaign of that store.
  */
-export function findCampaign(given: string, { out, commandLine }: StorePlace): Reference {
+export function findCampaign(given: string, { out, commandLine }: StoreOptions): Reference {
   if (given === 'last') return referenceTo(out, undefined, commandLine);
   if (/^\d+$/.test(given)) return referenceTo(out, given, commandLine);
   const [, folder = given, id] = /^(.+)#(\d+)$/.exec(given) ?? [];

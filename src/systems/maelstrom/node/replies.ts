@@ -19,12 +19,9 @@ export function answerOf(workload: WorkloadName, body: JsonObject, line: string)
     if (hasMissingKeys && code === ERRORS['key-does-not-exist'].code) return { type: 'ok', result: body };
     // Another node may be able to answer.
     if (code === ERRORS['temporarily-unavailable'].code) return { type: 'redirect' };
+    const detail = typeof text === 'string' && text !== '' ? `: ${text}` : '';
     return isDefiniteError(code)
-      ? {
-          type: 'fail',
-          reason:
-            `error ${code}, ` + `${errorName(code) ?? ''}${typeof text === 'string' && text !== '' ? `: ${text}` : ''}`,
-        }
+      ? { type: 'fail', reason: `error ${code}, ${errorName(code) ?? ''}${detail}` }
       : { type: 'unknown' };
   }
   const members = Object.hasOwn(replies, type) ? replies[type] : undefined;
