@@ -120,7 +120,7 @@ function restarts(): void {
     });
     print(
       `  ${snapshotEntries === 0 ? 'without snapshots' : `a snapshot every ${snapshotEntries} entries`}: ` +
-        `${figures.join(', ')}`,
+        figures.join(', '),
     );
   }
 }

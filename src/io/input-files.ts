@@ -43,7 +43,7 @@ export function unreadable(path: string, error: unknown): WhitewaterError {
   const isMissing = error instanceof Error && 'code' in error && error.code === 'ENOENT';
   return usageError(
     `${printable(path)}: ` +
-      `${isMissing ? 'there is no such file or folder' : `can't be read (${printable(reasonOf(error))})`}`,
+      (isMissing ? 'there is no such file or folder' : `can't be read (${printable(reasonOf(error))})`),
   );
 }
 

@@ -1,5 +1,5 @@
-// What people wrote and stored with a released version works unchanged. The files under `released` are theirs: they are never edited.
-// A new release adds a folder of its own.
+// What people wrote and stored with a released version works unchanged. The files under `released` are theirs: they are
+// never edited. A new release adds a folder of its own.
 
 import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';

@@ -32,7 +32,7 @@ export type PointName =
 
 export type ConsensusPoints = { readonly [name in PointName]: Point };
 
-type EffectType = Effect<Vocabulary>['type'];
+type EffectType = Effect['type'];
 type Matches<V extends Vocabulary, T> = (effect: Effect<V> & { readonly type: T }, state: V['state']) => boolean;
 
 /** Returns a function that defines points with the types of one system. `matches` gets only effects of one type. */

@@ -93,7 +93,7 @@ export const etcd: RequestModel<Store> = {
       .map(({ Key, Value }) => `${Key} = ${JSON.stringify(Value)}`);
     return (
       `${request} -> ` +
-      `${[...pairs, ...(txn?.Failure === true ? ['condition failed'] : []), `revision ${revision}`].join(', ')}`
+      [...pairs, ...(txn?.Failure === true ? ['condition failed'] : []), `revision ${revision}`].join(', ')
     );
   },
 };

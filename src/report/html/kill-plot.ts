@@ -81,7 +81,7 @@ function killRow(
     {},
     tooltip(
       `${id}: median ${median === null ? 'above the limit' : grouped(median)} of ${counted(trials, 'trial')}: ` +
-        `${values.map(grouped).join(', ')}`,
+        values.map(grouped).join(', '),
     ),
     textAt(isAbove ? left + 5 : left - 12, wordsAt, id, {
       'text-anchor': isAbove ? 'start' : 'end',

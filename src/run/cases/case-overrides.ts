@@ -72,5 +72,5 @@ function operationProblem(value: Json, system: System, by: 'client' | 'operator'
   return parsed.ok
     ? null
     : `must be an operation of ${by === 'client' ? 'a client' : 'the operator'}, or null: ` +
-        `${parsed.problems.map(({ problem }) => problem).join('; ')}`;
+        parsed.problems.map(({ problem }) => problem).join('; ');
 }
