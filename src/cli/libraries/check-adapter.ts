@@ -13,7 +13,11 @@ import { commandLine } from '../terminal/invocation.ts';
 import { textWidth } from '../terminal/look.ts';
 import type { Output } from '../terminal/output.ts';
 
-export async function checkAdapter(given: string | undefined, output: Output): Promise<ExitCode> {
+export async function checkAdapter(
+  given: string | undefined,
+  seeds: number | undefined,
+  output: Output,
+): Promise<ExitCode> {
   if (given === undefined) throw usageError('check-adapter needs --system LIBRARY');
   const system = await loadSystem(systemSource(given), WHOLE_PROCESS);
   if (!isLibrary(system)) {
@@ -25,7 +29,7 @@ export async function checkAdapter(given: string | undefined, output: Output): P
   const replay = ({ seed, profile }: NonNullable<AdapterCheck['seen']>): string =>
     commandLine('replay', '--seed', seed, '--profile', profile, '--system', given, '--trace');
   const checks: AdapterCheck[] = [];
-  const coming = allChecks(system);
+  const coming = allChecks(system, seeds);
   for (let next = check(given, coming); next.done !== true; next = check(given, coming)) {
     const { value } = next;
     checks.push(value);
