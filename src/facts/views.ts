@@ -1,5 +1,5 @@
 /**
- * What facts speak of: nodes, logs, configurations, snapshots, journals and requests, as checkers see them. All of
+ * The views that facts pass to checkers: of nodes, logs, configurations, snapshots, journals and requests. All of
  * these views are shared by reference. Read them, and keep no copy of a value that may change.
  *
  * Log prefixes are compared by a chained 32-bit hash: `prefixHash(i) = hashWords(prefixHash(i - 1), hash of entry i)`.

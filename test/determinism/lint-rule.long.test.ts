@@ -82,7 +82,7 @@ async function broken(snippet: string, filePath: string): Promise<readonly (stri
 }
 
 describe('the determinism rule', () => {
-  test.each(impure)('below cli refuses %s', async (snippet, rule) => {
+  test.each(impure)('refuses %s in pure code', async (snippet, rule) => {
     expect(await broken(snippet, 'src/kernel/x.ts')).toContain(rule);
   });
 

@@ -75,15 +75,15 @@ export class HistoryRecorder {
       return;
     }
     operation.answer = { line: event, time: null };
-    const returned = answer.type === 'ok' ? this.returnedBy(body, answer.result) : null;
-    operation.result = returned === null ? 'fail' : 'ok';
-    if (returned === null) return;
-    operation.returned = returned.returned;
+    const recorded = answer.type === 'ok' ? this.recordedAnswer(body, answer.result) : null;
+    operation.result = recorded === null ? 'fail' : 'ok';
+    if (recorded === null) return;
+    operation.returned = recorded.returned;
     this.events.push(~number);
   }
 
   /** Null: the request had no effect. Only reads have a result if the key does not exist. */
-  private returnedBy(body: JsonObject, reply: JsonObject): RecordedRequest | null {
+  private recordedAnswer(body: JsonObject, reply: JsonObject): RecordedRequest | null {
     return reply['type'] === 'error' && body['type'] !== 'read' ? null : this.workload.recorded(body, reply);
   }
 }
