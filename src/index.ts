@@ -38,25 +38,22 @@ export { formatCase, parseCase } from './run/cases/case.ts';
 export type { ParsedCase } from './run/cases/check-case.ts';
 export { makeChoices, type Outcome, prepare, run, type Running, type Watcher } from './run/run.ts';
 export { planCase, type PlanOutcome, type RunOptions, runPlan, type TestPlan } from './run/test-plan.ts';
+export type { Fault, FaultAction, Plan, Reseed } from './kernel/plan.ts';
 export type {
   ClockSettings,
   DiskSettings,
-  Fault,
-  FaultAction,
   Json,
   Latency,
   NetworkSettings,
   OperatorSettings,
   PhaseName,
   Phases,
-  Plan,
   Ppm,
-  Reseed,
   Side,
   Target,
   When,
   WorkloadSettings,
-} from './kernel/plan.ts';
+} from './kernel/plan-parts.ts';
 
 // Systems under test: Raft, the register example, or your own.
 export { digestJson, type Sink } from './base/digest.ts';

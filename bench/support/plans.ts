@@ -3,7 +3,8 @@
  * comparison with other simulators.
  */
 import { at } from '../../src/base/assert.ts';
-import type { Fault, Latency } from '../../src/kernel/plan.ts';
+import type { Fault } from '../../src/kernel/plan.ts';
+import type { Latency } from '../../src/kernel/plan-parts.ts';
 import type { Case } from '../../src/run/cases/case-type.ts';
 import { drawCase } from '../../src/run/plans/swarm.ts';
 import { programVersion } from '../../src/run/version.ts';

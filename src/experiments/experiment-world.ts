@@ -3,7 +3,7 @@
  * except those that the experiment injects. All durations are whole microseconds.
  */
 import { type ConsensusSettings, defaultSettings } from '../consensus/log/settings.ts';
-import type { Latency, Ppm, WorkloadSettings } from '../kernel/plan.ts';
+import type { Latency, Ppm, WorkloadSettings } from '../kernel/plan-parts.ts';
 import type { Micros, NodeId } from '../protocol.ts';
 import type { Case } from '../run/cases/case-type.ts';
 import { caseOf } from '../run/plans/swarm.ts';

@@ -6,7 +6,7 @@
 import { assert } from '../base/assert.ts';
 import type { ReadWay } from '../consensus/log/command.ts';
 import type { Moment, Observer } from '../kernel/observer.ts';
-import type { WorkloadSettings } from '../kernel/plan.ts';
+import type { WorkloadSettings } from '../kernel/plan-parts.ts';
 import type { Micros, NodeId, RequestId } from '../protocol.ts';
 import type { Raft } from '../systems/raft/node/state.ts';
 import { endlessCase, type ExperimentWorld, type Extensions, NO_CLIENTS, uniform } from './experiment-world.ts';

@@ -5,7 +5,7 @@
  */
 import { Stream } from '../base/random.ts';
 import type { Moment, Observer } from '../kernel/observer.ts';
-import type { WorkloadSettings } from '../kernel/plan.ts';
+import type { WorkloadSettings } from '../kernel/plan-parts.ts';
 import type { Micros, RequestId } from '../protocol.ts';
 import type { Raft } from '../systems/raft/node/state.ts';
 import { endlessCase, type ExperimentWorld, NO_CLIENTS, uniform } from './experiment-world.ts';

@@ -7,7 +7,7 @@ import type { Answer, Micros, NodeId, RequestId } from '../protocol.ts';
 import type { Client, Operation } from './client.ts';
 import { ClientLinks, type LinkHost } from './client-links.ts';
 import type { Hooks } from './hooks.ts';
-import type { Json, WorkloadSettings } from './plan.ts';
+import type { Json, WorkloadSettings } from './plan-parts.ts';
 
 /** How often the timeout of a test request is doubled at most. */
 const MOST_DOUBLINGS = 5;

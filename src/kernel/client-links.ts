@@ -7,7 +7,7 @@ import { at } from '../base/assert.ts';
 import type { Micros, NodeId, RequestId } from '../protocol.ts';
 import type { Client } from './client.ts';
 import { answerFate, type ClientOdds, requestFate } from './decisions/client-fate.ts';
-import type { Json, WorkloadSettings } from './plan.ts';
+import type { Json, WorkloadSettings } from './plan-parts.ts';
 
 /** What the world does for these connections. */
 export interface LinkHost {

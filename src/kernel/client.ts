@@ -6,7 +6,7 @@ import { assert } from '../base/assert.ts';
 import type { Micros, NodeId, RequestId } from '../protocol.ts';
 import { Alarm } from './alarm.ts';
 import type { Chooser } from './choices.ts';
-import type { Json, Latency, WorkloadSettings } from './plan.ts';
+import type { Json, Latency, WorkloadSettings } from './plan-parts.ts';
 import type { Rotation } from './rotation.ts';
 import type { ClientScript, Workload } from './workload.ts';
 

@@ -4,7 +4,7 @@
  */
 import type { Chooser, Choices } from './choices.ts';
 import { recordedChoices } from './named-choices.ts';
-import type { Json } from './plan.ts';
+import type { Json } from './plan-parts.ts';
 
 export interface Deviations {
   /** The choices to run with. */

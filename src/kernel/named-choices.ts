@@ -6,7 +6,7 @@
 import { assert } from '../base/assert.ts';
 import type { Choices } from './choices.ts';
 import type { NamedValue } from './decisions/decision.ts';
-import type { Json } from './plan.ts';
+import type { Json } from './plan-parts.ts';
 
 /** Decides on a value, given its name and what the inner choices have decided. */
 type Settle = <Value extends Json>(name: string, decided: Value, named: NamedValue) => Value;

@@ -7,7 +7,8 @@ import type { Answer, Damaged, Effect, Micros, NodeEvent, NodeId, RequestId, Voc
 import type { CrashDamage } from './disk.ts';
 import type { LossReason } from './network.ts';
 import type { Occurrence } from './occurrence.ts';
-import type { FaultAction, PhaseName } from './plan.ts';
+import type { FaultAction } from './plan.ts';
+import type { PhaseName } from './plan-parts.ts';
 
 /**
  * The current position in a run. All observers share one object, which changes: read it during a call, and do

@@ -14,7 +14,6 @@ import type {
   WorkloadSettings,
 } from './plan-parts.ts';
 
-export * from './plan-parts.ts';
 export type { FaultAction };
 
 /**

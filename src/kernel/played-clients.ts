@@ -5,7 +5,7 @@
  */
 import type { Answer, NodeId, RequestId } from '../protocol.ts';
 import type { Hooks } from './hooks.ts';
-import type { Json } from './plan.ts';
+import type { Json } from './plan-parts.ts';
 
 /** An attempt without an answer so far. */
 interface Attempt {

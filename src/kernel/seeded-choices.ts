@@ -4,7 +4,7 @@
 import { Stream } from '../base/random.ts';
 import type { Chooser, Choices } from './choices.ts';
 import type { CombinedDecision, Streams } from './decisions/decision.ts';
-import type { Json } from './plan.ts';
+import type { Json } from './plan-parts.ts';
 
 export class SeededChoices implements Choices {
   readonly named = false;

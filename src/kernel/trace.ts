@@ -6,7 +6,8 @@ import type { Answer, Effect, Micros, NodeEvent, NodeId, RequestId } from '../pr
 import type { CrashDamage } from './disk.ts';
 import type { LossReason } from './network.ts';
 import type { DiskFailure, Moment, Observer } from './observer.ts';
-import type { FaultAction, PhaseName } from './plan.ts';
+import type { FaultAction } from './plan.ts';
+import type { PhaseName } from './plan-parts.ts';
 
 /**
  * A change of a node's state. Its aspects are the parts of the state that it concerns, by names that the

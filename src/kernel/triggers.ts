@@ -5,7 +5,8 @@
  */
 import { assert } from '../base/assert.ts';
 import type { Effect, NodeId } from '../protocol.ts';
-import type { Fault, Side, When } from './plan.ts';
+import type { Fault } from './plan.ts';
+import type { Side, When } from './plan-parts.ts';
 
 /** A moment that a trigger can wait for. */
 export interface Point {

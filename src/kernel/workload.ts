@@ -8,7 +8,8 @@
  */
 import type { Answer, NodeId } from '../protocol.ts';
 import type { Draw } from './choices.ts';
-import type { FaultAction, Json } from './plan.ts';
+import type { FaultAction } from './plan.ts';
+import type { Json } from './plan-parts.ts';
 
 export interface Workload {
   /** The script of client `number`, which counts from 1. It is called once for each run. */

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { printable } from '../base/printable.ts';
 import { type WhitewaterError, reasonOf, usageError } from '../io/exit.ts';
-import type { Json } from '../kernel/plan.ts';
+import type { Json } from '../kernel/plan-parts.ts';
 import { problemText, shortJson } from '../run/cases/problems.ts';
 import { merge, numberAt } from '../run/plans/fixed-values.ts';
 import { planValues } from '../run/plans/plan-values.ts';

@@ -1,7 +1,7 @@
 /**
  * Converts fixed values to text such as `preVote=true` or `network.lossPpm=0`, and back.
  */
-import type { Json } from '../kernel/plan.ts';
+import type { Json } from '../kernel/plan-parts.ts';
 import type { FixedValues } from '../system-interface/system.ts';
 
 /** The parts of a plan that can contain fixed values. Any other first name is a setting of the system. */

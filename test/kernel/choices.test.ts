@@ -13,7 +13,7 @@ import { timeout } from '../../src/kernel/decisions/timeout.ts';
 import { tornRecord } from '../../src/kernel/decisions/torn-record.ts';
 import { drive } from '../../src/kernel/drive.ts';
 import { recordedChoices, scriptedChoices } from '../../src/kernel/named-choices.ts';
-import type { Json, Latency } from '../../src/kernel/plan.ts';
+import type { Json, Latency } from '../../src/kernel/plan-parts.ts';
 import { SeededChoices } from '../../src/kernel/seeded-choices.ts';
 import type { Case } from '../../src/run/cases/case-type.ts';
 import { makeChoices, run } from '../../src/run/run.ts';

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { CalmChoices } from '../../src/kernel/calm-choices.ts';
 import { scriptedChoices } from '../../src/kernel/named-choices.ts';
-import type { Fault, Json, WorkloadSettings } from '../../src/kernel/plan.ts';
+import type { Fault } from '../../src/kernel/plan.ts';
+import type { Json, WorkloadSettings } from '../../src/kernel/plan-parts.ts';
 import { SeededChoices } from '../../src/kernel/seeded-choices.ts';
 import { counting, type Played, play, quiet, timeOf } from '../support/puppet.ts';
 

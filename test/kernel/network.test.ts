@@ -2,7 +2,8 @@ import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { CalmChoices } from '../../src/kernel/calm-choices.ts';
 import type { Choices } from '../../src/kernel/choices.ts';
-import type { Fault, NetworkSettings } from '../../src/kernel/plan.ts';
+import type { Fault } from '../../src/kernel/plan.ts';
+import type { NetworkSettings } from '../../src/kernel/plan-parts.ts';
 import { SeededChoices } from '../../src/kernel/seeded-choices.ts';
 import { fixed, type Played, play, quiet, timeOf } from '../support/puppet.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Observer } from '../../src/kernel/observer.ts';
-import type { Json } from '../../src/kernel/plan.ts';
+import type { Json } from '../../src/kernel/plan-parts.ts';
 import type { Workload } from '../../src/kernel/workload.ts';
 import { counting, fixed, type Played, play, type PuppetEvent, quiet, timeOf } from '../support/puppet.ts';
 

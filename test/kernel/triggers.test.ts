@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Fault, Side, When } from '../../src/kernel/plan.ts';
+import type { Fault } from '../../src/kernel/plan.ts';
+import type { Side, When } from '../../src/kernel/plan-parts.ts';
 import type { Point } from '../../src/kernel/triggers.ts';
 import { type Played, play, type PuppetEffect } from '../support/puppet.ts';
 

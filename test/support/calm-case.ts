@@ -5,7 +5,8 @@
 import { drive } from '../../src/kernel/drive.ts';
 import { recordedChoices } from '../../src/kernel/named-choices.ts';
 import type { Moment, Observer } from '../../src/kernel/observer.ts';
-import type { Fault, Json } from '../../src/kernel/plan.ts';
+import type { Fault } from '../../src/kernel/plan.ts';
+import type { Json } from '../../src/kernel/plan-parts.ts';
 import { SeededChoices } from '../../src/kernel/seeded-choices.ts';
 import type { Case } from '../../src/run/cases/case-type.ts';
 import { drawCase } from '../../src/run/plans/swarm.ts';

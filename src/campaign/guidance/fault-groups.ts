@@ -6,7 +6,8 @@
 import { addTo } from '../../base/maps.ts';
 import type { Stream } from '../../base/random.ts';
 import { typeOf } from '../../kernel/faults/fault-types.ts';
-import type { Fault, Target, When } from '../../kernel/plan.ts';
+import type { Fault } from '../../kernel/plan.ts';
+import type { Target, When } from '../../kernel/plan-parts.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import { retarget } from '../../run/plans/fault-targets.ts';
 

@@ -6,7 +6,8 @@
  */
 import { at } from '../../base/assert.ts';
 import type { Stream } from '../../base/random.ts';
-import type { Json, Plan } from '../../kernel/plan.ts';
+import type { Plan } from '../../kernel/plan.ts';
+import type { Json } from '../../kernel/plan-parts.ts';
 import type { System, SystemSwarm } from '../../system-interface/system.ts';
 import { type FaultGroup, fitted, recounted, retargeted, shifted, sortFaults, stretched } from './fault-groups.ts';
 

@@ -4,7 +4,7 @@ import { TRANSACTION_LEVELS, type TransactionLevel } from '../../history/transac
 import { usageError } from '../../io/exit.ts';
 import { MAELSTROM, refuseMissing } from '../../io/input-files.ts';
 import { shown } from '../../io/invocation.ts';
-import type { Json } from '../../kernel/plan.ts';
+import type { Json } from '../../kernel/plan-parts.ts';
 import { DEFAULT_RATE, NODES, paceOf, TIMEOUT_US } from '../../systems/maelstrom/swarm.ts';
 import { TOPOLOGIES } from '../../systems/maelstrom/topology.ts';
 import { NEMESES, type NemesisName } from '../../systems/maelstrom/vocabulary.ts';

@@ -3,7 +3,8 @@
  * visible. Each attack aims at one weakness and draws the details.
  */
 import type { Stream } from '../../base/random.ts';
-import type { Fault, Ppm, When } from '../../kernel/plan.ts';
+import type { Fault } from '../../kernel/plan.ts';
+import type { Ppm, When } from '../../kernel/plan-parts.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import type { WorldPace } from '../../system-interface/system.ts';
 import type { PointName } from './points.ts';

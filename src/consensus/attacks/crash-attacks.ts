@@ -4,7 +4,8 @@
  * that crash around the sync of their vote.
  */
 import type { Stream } from '../../base/random.ts';
-import type { Fault, When } from '../../kernel/plan.ts';
+import type { Fault } from '../../kernel/plan.ts';
+import type { When } from '../../kernel/plan-parts.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import { type AttackedCluster, moment, quick, UNREAD } from './attack.ts';
 import type { PointName } from './points.ts';

@@ -2,7 +2,8 @@
  * Elections that interfere with each other.
  */
 import type { Stream } from '../../base/random.ts';
-import type { Fault, When } from '../../kernel/plan.ts';
+import type { Fault } from '../../kernel/plan.ts';
+import type { When } from '../../kernel/plan-parts.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type AttackedCluster, moment } from './attack.ts';
 import type { PointName } from './points.ts';

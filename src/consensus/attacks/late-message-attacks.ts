@@ -3,7 +3,8 @@
  */
 import { at } from '../../base/assert.ts';
 import type { Stream } from '../../base/random.ts';
-import type { Fault, When } from '../../kernel/plan.ts';
+import type { Fault } from '../../kernel/plan.ts';
+import type { When } from '../../kernel/plan-parts.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import { type AttackedCluster, moment, quick, UNREAD } from './attack.ts';
 import type { PointName } from './points.ts';

@@ -2,7 +2,8 @@
  * Membership changes and leadership transfers that are interrupted: Raft §6; dissertation §3.10, ch. 4.
  */
 import type { Stream } from '../../base/random.ts';
-import type { Fault, FaultAction, When } from '../../kernel/plan.ts';
+import type { Fault, FaultAction } from '../../kernel/plan.ts';
+import type { When } from '../../kernel/plan-parts.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Request } from '../log/command.ts';
 import { type AttackedCluster, quick } from './attack.ts';

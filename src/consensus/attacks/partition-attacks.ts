@@ -3,7 +3,8 @@
  * works in only one direction (Howard & Abraham 2020; dissertation §6.2, §9.6).
  */
 import type { Stream } from '../../base/random.ts';
-import type { Fault, When } from '../../kernel/plan.ts';
+import type { Fault } from '../../kernel/plan.ts';
+import type { When } from '../../kernel/plan-parts.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type AttackedCluster, moment, UNREAD } from './attack.ts';
 

@@ -2,7 +2,8 @@
  * Deposed leaders that do not know it yet, while clients read from them: dissertation §6.4.
  */
 import type { Stream } from '../../base/random.ts';
-import type { Fault, Ppm, When } from '../../kernel/plan.ts';
+import type { Fault } from '../../kernel/plan.ts';
+import type { Ppm, When } from '../../kernel/plan-parts.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type AttackedCluster, moment } from './attack.ts';
 import type { PointName } from './points.ts';

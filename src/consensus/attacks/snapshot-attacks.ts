@@ -2,7 +2,8 @@
  * Snapshots that are interrupted: Raft §7.
  */
 import type { Stream } from '../../base/random.ts';
-import type { Fault, When } from '../../kernel/plan.ts';
+import type { Fault } from '../../kernel/plan.ts';
+import type { When } from '../../kernel/plan-parts.ts';
 import { type AttackedCluster, moment, quick } from './attack.ts';
 import type { PointName } from './points.ts';
 

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { isPlain } from '../../base/equal.ts';
 import { takeFirst } from '../../base/lists.ts';
 import type { Draw } from '../../kernel/choices.ts';
-import type { Json } from '../../kernel/plan.ts';
+import type { Json } from '../../kernel/plan-parts.ts';
 import type { ClientScript, Workload } from '../../kernel/workload.ts';
 import type { Answer } from '../../protocol.ts';
 import { type DocumentOf, parsedBy } from '../../system-interface/parse.ts';

@@ -4,7 +4,7 @@
  * other, the result is invalid, and `parseSettings` says why.
  */
 import { isPlain } from '../../base/equal.ts';
-import type { Json } from '../../kernel/plan.ts';
+import type { Json } from '../../kernel/plan-parts.ts';
 import type { Micros } from '../../protocol.ts';
 import { memberAt } from '../../system-interface/parse.ts';
 import type { DrawnSettings, FixedValues, WorldPace } from '../../system-interface/system.ts';

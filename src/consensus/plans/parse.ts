@@ -1,6 +1,7 @@
 /** Parses the settings and the commands of a plan from unknown input, and checks that its parts fit together. */
 import { z } from 'zod';
-import type { Json, Plan } from '../../kernel/plan.ts';
+import type { Plan } from '../../kernel/plan.ts';
+import type { Json } from '../../kernel/plan-parts.ts';
 import type { NodeId } from '../../protocol.ts';
 import { parsedBy } from '../../system-interface/parse.ts';
 import type { Parsed, Problem } from '../../system-interface/system.ts';

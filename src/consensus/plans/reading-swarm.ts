@@ -1,6 +1,6 @@
 /** Draws the settings and the clients of the profiles in which clients mostly read: dissertation §6.4. */
 import type { Stream } from '../../base/random.ts';
-import type { Json } from '../../kernel/plan.ts';
+import type { Json } from '../../kernel/plan-parts.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Profile } from '../../system-interface/system.ts';
 import { MOST_DRIFT_PPM } from '../attacks/attacks.ts';

@@ -3,7 +3,8 @@
  * removes or renames nodes.
  */
 import { isPlain } from '../../base/equal.ts';
-import type { Json, Plan } from '../../kernel/plan.ts';
+import type { Plan } from '../../kernel/plan.ts';
+import type { Json } from '../../kernel/plan-parts.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Simplification } from '../../system-interface/system.ts';
 import { type ConsensusSettings, defaultSettings } from '../log/settings.ts';

@@ -3,7 +3,7 @@
  * moments are in `attacks/`. What single profiles draw differently is in `profiles/`.
  */
 import type { Stream } from '../../base/random.ts';
-import type { Json, Latency, OperatorSettings } from '../../kernel/plan.ts';
+import type { Json, Latency, OperatorSettings } from '../../kernel/plan-parts.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import type { SystemSwarm, WorldPace } from '../../system-interface/system.ts';
 import { allAttacks, drawAttacksOf, MOST_DRIFT_PPM } from '../attacks/attacks.ts';

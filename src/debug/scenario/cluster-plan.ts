@@ -5,18 +5,17 @@
 import type { Command } from '../../consensus/log/command.ts';
 import { ascending, type Configuration } from '../../consensus/log/configuration.ts';
 import { defaultSettings, type ConsensusSettings } from '../../consensus/log/settings.ts';
+import type { FaultAction, Plan } from '../../kernel/plan.ts';
 import {
   type ClockSettings,
   type DiskSettings,
-  type FaultAction,
   type Json,
   type Latency,
   type NetworkSettings,
   NEVER_US,
-  type Plan,
   type When,
   type WorkloadSettings,
-} from '../../kernel/plan.ts';
+} from '../../kernel/plan-parts.ts';
 import type { NodeId } from '../../protocol.ts';
 import { parseCase } from '../../run/cases/case.ts';
 import { programVersion } from '../../run/version.ts';

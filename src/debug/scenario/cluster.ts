@@ -9,7 +9,8 @@ import type { Configuration } from '../../consensus/log/configuration.ts';
 import type { Entry } from '../../consensus/log/entry.ts';
 import type { Value } from '../../consensus/log/value.ts';
 import type { Violation } from '../../facts/checker.ts';
-import { type FaultAction, type Json, NEVER_US } from '../../kernel/plan.ts';
+import type { FaultAction } from '../../kernel/plan.ts';
+import { type Json, NEVER_US } from '../../kernel/plan-parts.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import type { LogIndex, RaftState, Role, Term } from '../../systems/raft/node/state.ts';
 import {

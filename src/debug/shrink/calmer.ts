@@ -1,5 +1,6 @@
 /** Simplifications of a plan that work for every system. */
-import type { Latency, Plan } from '../../kernel/plan.ts';
+import type { Plan } from '../../kernel/plan.ts';
+import type { Latency } from '../../kernel/plan-parts.ts';
 import type { Simplification } from '../../system-interface/system.ts';
 
 export const worldSimplifications: readonly Simplification[] = [

@@ -2,7 +2,8 @@
  * The lists in a case that can be shortened: its faults, its decisions, its nodes, and the features of its
  * world and its system.
  */
-import type { Fault, Json, Plan } from '../../kernel/plan.ts';
+import type { Fault, Plan } from '../../kernel/plan.ts';
+import type { Json } from '../../kernel/plan-parts.ts';
 import type { NodeId } from '../../protocol.ts';
 import { nameProblems } from '../../run/cases/case-names.ts';
 import type { Case } from '../../run/cases/case-type.ts';

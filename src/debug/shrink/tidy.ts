@@ -3,7 +3,8 @@
  * clients that are numbered from 1. This does not make the case smaller. Every step must still show the
  * violation.
  */
-import type { Fault, Json } from '../../kernel/plan.ts';
+import type { Fault } from '../../kernel/plan.ts';
+import type { Json } from '../../kernel/plan-parts.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import type { Case } from '../../run/cases/case-type.ts';
 import type { System } from '../../system-interface/system.ts';

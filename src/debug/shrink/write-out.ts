@@ -3,7 +3,8 @@
  * fault with a time. Decisions of the seed are replaced by those individual decisions that differ from the
  * fallback. The result is a list that can be shortened.
  */
-import type { Fault, Json, Plan } from '../../kernel/plan.ts';
+import type { Fault, Plan } from '../../kernel/plan.ts';
+import type { Json } from '../../kernel/plan-parts.ts';
 import type { Case, ChoiceTable } from '../../run/cases/case-type.ts';
 import type { System } from '../../system-interface/system.ts';
 import { type Conversation, type FailingCase, tryEach } from './conversation.ts';

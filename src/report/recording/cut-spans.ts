@@ -3,7 +3,7 @@
  * or at the next heal if that comes earlier. Without a duration, it lasts until the next heal.
  */
 import { typeOf } from '../../kernel/faults/fault-types.ts';
-import type { Target } from '../../kernel/plan.ts';
+import type { Target } from '../../kernel/plan-parts.ts';
 import type { TracedEvent } from '../../kernel/trace.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import { describeFault } from '../runs/fault-words.ts';

@@ -4,7 +4,8 @@
  */
 import type { Violation } from '../../facts/checker.ts';
 import type { Moment, Observer } from '../../kernel/observer.ts';
-import type { FaultAction, Json, Target } from '../../kernel/plan.ts';
+import type { FaultAction } from '../../kernel/plan.ts';
+import type { Json, Target } from '../../kernel/plan-parts.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import type { NodePicture } from '../../system-interface/picture.ts';
 import { describeCrash, describeFault } from '../runs/fault-words.ts';

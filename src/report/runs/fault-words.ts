@@ -7,7 +7,8 @@ import type { FaultWords } from '../../kernel/faults/fault-type.ts';
 import { type FaultTypes, typeOf } from '../../kernel/faults/fault-types.ts';
 import type { LossReason } from '../../kernel/network.ts';
 import type { DiskFailure } from '../../kernel/observer.ts';
-import type { FaultAction, Target } from '../../kernel/plan.ts';
+import type { FaultAction } from '../../kernel/plan.ts';
+import type { Target } from '../../kernel/plan-parts.ts';
 
 /** What the description of a fault depends on, in addition to the fault itself. */
 export type FaultContext = Omit<FaultWords, 'node'>;

@@ -4,7 +4,7 @@
 import { printable } from '../../base/printable.ts';
 import type { RunSize, ShrinkResult } from '../../debug/shrink/shrink-result.ts';
 import { describeDecision } from '../../kernel/decisions/decisions.ts';
-import type { When } from '../../kernel/plan.ts';
+import type { When } from '../../kernel/plan-parts.ts';
 import { nth } from '../../kernel/words.ts';
 import type { Case } from '../../run/cases/case-type.ts';
 import type { System } from '../../system-interface/system.ts';

@@ -15,7 +15,8 @@ import {
   type WorldOptions,
 } from '../../debug/scenario/cluster-plan.ts';
 import type { Decisions } from '../../debug/scenario/script.ts';
-import { type Latency, NEVER_US, type Plan } from '../../kernel/plan.ts';
+import type { Plan } from '../../kernel/plan.ts';
+import { type Latency, NEVER_US } from '../../kernel/plan-parts.ts';
 import type { NodeId } from '../../protocol.ts';
 import { parseJournal } from '../../systems/raft/written-journal.ts';
 

@@ -5,7 +5,8 @@
  */
 import type { Decisions } from '../../debug/scenario/script.ts';
 import type { Violation } from '../../facts/checker.ts';
-import type { Fault, Json } from '../../kernel/plan.ts';
+import type { Fault } from '../../kernel/plan.ts';
+import type { Json } from '../../kernel/plan-parts.ts';
 import type { Case } from '../../run/cases/case-type.ts';
 import type { System } from '../../system-interface/system.ts';
 import { findVariant } from '../../system-interface/variants.ts';

@@ -4,7 +4,8 @@
  * `case-schema.ts` has checked the shape before.
  */
 import { driftPpm } from '../../kernel/faults/fields.ts';
-import type { Fault, Json, Plan, Target, When } from '../../kernel/plan.ts';
+import type { Fault, Plan } from '../../kernel/plan.ts';
+import type { Json, Target, When } from '../../kernel/plan-parts.ts';
 import { suggestion } from '../../system-interface/nearest.ts';
 import { below, pathText } from '../../system-interface/parse.ts';
 import type { Parsed, Problem, System } from '../../system-interface/system.ts';

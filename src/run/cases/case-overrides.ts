@@ -4,7 +4,8 @@
  */
 import type { NameParts } from '../../kernel/decisions/decision.ts';
 import { exampleNames, readName } from '../../kernel/decisions/decisions.ts';
-import type { Json, Plan } from '../../kernel/plan.ts';
+import type { Plan } from '../../kernel/plan.ts';
+import type { Json } from '../../kernel/plan-parts.ts';
 import { suggestion } from '../../system-interface/nearest.ts';
 import { pathText } from '../../system-interface/parse.ts';
 import type { Problem, System } from '../../system-interface/system.ts';

@@ -2,7 +2,8 @@
  * A case: the complete input of a run, as plain JSON. The plan describes the world and its faults. The
  * choices fix the results of random decisions.
  */
-import type { Json, Plan, Reseed } from '../../kernel/plan.ts';
+import type { Plan, Reseed } from '../../kernel/plan.ts';
+import type { Json } from '../../kernel/plan-parts.ts';
 
 export interface ChoiceTable {
   /**

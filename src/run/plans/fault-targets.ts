@@ -1,7 +1,8 @@
 /**
  * The same fault on other nodes.
  */
-import type { Fault, Target } from '../../kernel/plan.ts';
+import type { Fault } from '../../kernel/plan.ts';
+import type { Target } from '../../kernel/plan-parts.ts';
 
 /** Replaces each node that the fault affects. The node of its trigger stays. */
 export function retarget(fault: Fault, other: (target: Target) => Target): Fault {

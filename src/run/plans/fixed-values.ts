@@ -3,7 +3,8 @@
  * the drawn values that depend on them.
  */
 import { MAX_US } from '../../kernel/faults/fields.ts';
-import type { Fault, Json, Latency, Plan, Ppm, WorkloadSettings } from '../../kernel/plan.ts';
+import type { Fault, Plan } from '../../kernel/plan.ts';
+import type { Json, Latency, Ppm, WorkloadSettings } from '../../kernel/plan-parts.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import { memberAt } from '../../system-interface/parse.ts';
 import type { FixedValues, WorldPace } from '../../system-interface/system.ts';

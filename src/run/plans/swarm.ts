@@ -5,7 +5,8 @@
  */
 import { assert } from '../../base/assert.ts';
 import { Stream } from '../../base/random.ts';
-import type { DiskSettings, Latency, NetworkSettings, Plan, Ppm, WorkloadSettings } from '../../kernel/plan.ts';
+import type { Plan } from '../../kernel/plan.ts';
+import type { DiskSettings, Latency, NetworkSettings, Ppm, WorkloadSettings } from '../../kernel/plan-parts.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import { below } from '../../system-interface/parse.ts';
 import type {

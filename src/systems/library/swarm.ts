@@ -7,7 +7,7 @@ import type { ConsensusSettings } from '../../consensus/log/settings.ts';
 import { typedSettings } from '../../consensus/plans/parse.ts';
 import { consensusProfiles } from '../../consensus/plans/profiles.ts';
 import { consensusSwarm } from '../../consensus/plans/swarm.ts';
-import type { Json } from '../../kernel/plan.ts';
+import type { Json } from '../../kernel/plan-parts.ts';
 import type { Profile, SystemSwarm } from '../../system-interface/system.ts';
 import type { LibraryFeature, RaftLibrary } from './library.ts';
 import { fitSettings, hasMembership } from './settings.ts';

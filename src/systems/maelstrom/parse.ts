@@ -1,7 +1,7 @@
 /** Parses the settings, the mix of requests and the requests in a case. */
 import { z } from 'zod';
 import { TRANSACTION_LEVELS } from '../../history/transactions/transaction-levels.ts';
-import type { Json } from '../../kernel/plan.ts';
+import type { Json } from '../../kernel/plan-parts.ts';
 import { parsedBy } from '../../system-interface/parse.ts';
 import type { Parsed } from '../../system-interface/system.ts';
 import { TOPOLOGIES } from './topology.ts';

@@ -1,5 +1,6 @@
 /** How plans are drawn: one profile for each workload. A run has faults only if the setting `nemesis` names some. */
-import type { Fault, Side, WorkloadSettings } from '../../kernel/plan.ts';
+import type { Fault } from '../../kernel/plan.ts';
+import type { Side, WorkloadSettings } from '../../kernel/plan-parts.ts';
 import type { Micros, NodeId } from '../../protocol.ts';
 import type { FaultKind, Profile, SystemSwarm } from '../../system-interface/system.ts';
 import type { Maelstrom, MaelstromSettings, NemesisName } from './vocabulary.ts';

@@ -1,6 +1,6 @@
 /** The types of a cluster of Maelstrom nodes as a system under test. */
 import type { TransactionLevel } from '../../history/transactions/transaction-levels.ts';
-import type { Json } from '../../kernel/plan.ts';
+import type { Json } from '../../kernel/plan-parts.ts';
 import type { Effect, Micros, NodeEvent, NodeId, RequestId } from '../../protocol.ts';
 import type { FileRecord } from '../../runtimes/files/files.ts';
 import type { Mistake } from './node/mistake.ts';

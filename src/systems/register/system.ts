@@ -2,7 +2,8 @@
  * Defines the register as a system under test. It is an example of `defineSystem` with everything that
  * campaigns, replay, shrinking and traces need. The protocol itself is in `node.ts`.
  */
-import type { Fault, Side } from '../../kernel/plan.ts';
+import type { Fault } from '../../kernel/plan.ts';
+import type { Side } from '../../kernel/plan-parts.ts';
 import type { Change } from '../../kernel/trace.ts';
 import type { Point } from '../../kernel/triggers.ts';
 import type { Effect, Micros } from '../../protocol.ts';

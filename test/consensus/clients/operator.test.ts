@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { operatorScript } from '../../../src/consensus/clients/operator.ts';
-import type { Json } from '../../../src/kernel/plan.ts';
+import type { Json } from '../../../src/kernel/plan-parts.ts';
 
 /** How often it asks for this, if it never hears of it. */
 function attempts(operation: Json, most = 100): number {

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
 import { drive } from '../../../src/kernel/drive.ts';
 import { recordedChoices } from '../../../src/kernel/named-choices.ts';
-import type { Json } from '../../../src/kernel/plan.ts';
+import type { Json } from '../../../src/kernel/plan-parts.ts';
 import type { ClientScript } from '../../../src/kernel/workload.ts';
 import { formatCase, parseCase } from '../../../src/run/cases/case.ts';
 import type { Case } from '../../../src/run/cases/case-type.ts';

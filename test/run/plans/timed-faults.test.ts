@@ -3,7 +3,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { Stream } from '../../../src/base/random.ts';
-import type { Fault, FaultAction, Target } from '../../../src/kernel/plan.ts';
+import type { Fault, FaultAction } from '../../../src/kernel/plan.ts';
+import type { Target } from '../../../src/kernel/plan-parts.ts';
 import type { Micros } from '../../../src/protocol.ts';
 import { drawTimedFaults } from '../../../src/run/plans/timed-faults.ts';
 import type { FaultKind } from '../../../src/system-interface/system.ts';

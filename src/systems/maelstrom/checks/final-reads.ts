@@ -5,7 +5,7 @@
 import type { MissedMessage } from '../../../facts/checker.ts';
 import type { Finding } from '../../../facts/violation-collector.ts';
 import type { Moment } from '../../../kernel/observer.ts';
-import type { Json } from '../../../kernel/plan.ts';
+import type { Json } from '../../../kernel/plan-parts.ts';
 import type { Micros, NodeId } from '../../../protocol.ts';
 import { nodeName } from '../names.ts';
 import { exactJsonText } from '../node/exact-json.ts';

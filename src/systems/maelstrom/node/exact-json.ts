@@ -2,7 +2,7 @@
  * JSON in which large integers keep all of their digits, because programs use them as unique ids. They become strings
  * that start with `\u0000#`.
  */
-import type { Json } from '../../../kernel/plan.ts';
+import type { Json } from '../../../kernel/plan-parts.ts';
 
 /** Strings, so that digits in them are left alone, or integers that may be too large for a number. */
 const TOKENS = /"(?:[^"\\]|\\.)*"|(?<![\d.eE+-])-?\d{16,}(?![\d.eE])/g;

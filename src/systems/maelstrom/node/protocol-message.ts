@@ -1,5 +1,5 @@
 /** Reads the lines that programs print: messages as in Maelstrom's protocol. */
-import type { Json } from '../../../kernel/plan.ts';
+import type { Json } from '../../../kernel/plan-parts.ts';
 import type { JsonObject } from '../vocabulary.ts';
 import { exactJsonText, parseExactJson } from './exact-json.ts';
 import { type Mistake, quoted } from './mistake.ts';

@@ -1,5 +1,5 @@
 /** Converts the reply of a program to the answer that its client receives. */
-import type { Json } from '../../../kernel/plan.ts';
+import type { Json } from '../../../kernel/plan-parts.ts';
 import type { Answer } from '../../../protocol.ts';
 import { errorName, ERRORS, isDefiniteError } from '../errors.ts';
 import type { JsonObject } from '../vocabulary.ts';

@@ -1,7 +1,7 @@
 /** The requests that all key-value services have in common: `read`, `write` and `cas` (compare-and-set). */
 import { canonicalJson } from '../../../base/canonical-json.ts';
 import { isEqual } from '../../../base/equal.ts';
-import type { Json } from '../../../kernel/plan.ts';
+import type { Json } from '../../../kernel/plan-parts.ts';
 import type { JsonObject } from '../vocabulary.ts';
 import { errorBody, unknownRequest } from './service.ts';
 

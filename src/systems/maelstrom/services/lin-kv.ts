@@ -1,5 +1,5 @@
 /** A linearizable key-value store. */
-import type { Json } from '../../../kernel/plan.ts';
+import type { Json } from '../../../kernel/plan-parts.ts';
 import type { JsonObject } from '../vocabulary.ts';
 import { execute, keyOf, kvMistake } from './kv-request.ts';
 import type { Service } from './service.ts';

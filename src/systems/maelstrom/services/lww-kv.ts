@@ -3,7 +3,7 @@
  * their values from time to time, and keep the one with the higher timestamp.
  */
 import { at } from '../../../base/assert.ts';
-import type { Json } from '../../../kernel/plan.ts';
+import type { Json } from '../../../kernel/plan-parts.ts';
 import type { JsonObject } from '../vocabulary.ts';
 import { execute, keyOf, kvMistake } from './kv-request.ts';
 import type { Service } from './service.ts';

@@ -4,7 +4,7 @@
  * one order of all requests that keeps the order of each client.
  */
 import { getOrAdd } from '../../../base/maps.ts';
-import type { Json } from '../../../kernel/plan.ts';
+import type { Json } from '../../../kernel/plan-parts.ts';
 import type { JsonObject } from '../vocabulary.ts';
 import { execute, keyOf, kvMistake } from './kv-request.ts';
 import type { Service } from './service.ts';

@@ -3,7 +3,7 @@ import type { Data } from '../../../history/formats/data.ts';
 import { dataOfJson } from '../../../history/formats/data.ts';
 import type { RecordedOperation } from '../../../history/formats/recording.ts';
 import { kafkaSteps } from '../../../history/workloads/kafka-steps.ts';
-import type { Json } from '../../../kernel/plan.ts';
+import type { Json } from '../../../kernel/plan-parts.ts';
 import { isObject, typeIn } from '../node/protocol-message.ts';
 import type { JsonObject } from '../vocabulary.ts';
 import { uniqueValue } from './unique-value.ts';

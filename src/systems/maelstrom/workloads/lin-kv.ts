@@ -1,6 +1,6 @@
 /** The workload `lin-kv`: a linearizable key-value store. */
 import { dataOfJson } from '../../../history/formats/data.ts';
-import type { Json } from '../../../kernel/plan.ts';
+import type { Json } from '../../../kernel/plan-parts.ts';
 import { typeIn } from '../node/protocol-message.ts';
 import type { JsonObject } from '../vocabulary.ts';
 import { uniqueValue } from './unique-value.ts';

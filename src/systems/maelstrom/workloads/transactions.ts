@@ -1,6 +1,6 @@
 /** Workloads with transactions: `txn-list-append` and `txn-rw-register`. */
 import { type Data, dataOfJson, isList } from '../../../history/formats/data.ts';
-import type { Json } from '../../../kernel/plan.ts';
+import type { Json } from '../../../kernel/plan-parts.ts';
 import type { MaelstromWorkload } from './workload.ts';
 
 const MOST_STEPS = 4;
